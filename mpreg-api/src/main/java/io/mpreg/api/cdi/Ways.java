@@ -74,8 +74,8 @@ final class Ways implements AutoCloseable {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "application ''{0}'' has its own copy of mpreg-api.jar, in {1}; the node''s is in"
-                    + " {2}. This works, but copies every value. If it was not intended, share the"
-                    + " server''s copy and do not bundle the jar: docs/how-to/connect.md",
+                        + " {2}. This works, but copies every value. If it was not intended, share the"
+                        + " server''s copy and do not bundle the jar: docs/how-to/connect.md",
                 application.name(),
                 ours(),
                 theirs.get());
