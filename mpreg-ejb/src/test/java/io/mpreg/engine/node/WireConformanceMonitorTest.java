@@ -72,9 +72,10 @@ class WireConformanceMonitorTest {
             assertThat((Map<?, ?>) receiver).asString().contains("id", "pattern", "why");
             systems.add(text(receiver, "system"));
         }
-        // A publication without a guarantee reaches subscribers; the others say what does.
-        assertThat(systems).containsExactly("PUBSUB");
-        assertThat(list(reply, "excluded").toString())
+        assertThat(systems).containsExactly("PUBSUB", "QUEUE");
+Map<String, Object> plain = peer.ok("route.explain", "'topic':'ex.a','guarantee':'FIRE_AND_FORGET'");
+assertThat(list(plain, "receivers")).singleElement().asString().contains("PUBSUB");
+assertThat(list(plain, "excluded").toString())
                 .contains("ex-q", "ex-off", "RPC", "guarantee", "reason");
         Map<String, Object> kept =
                 peer.ok("route.explain", "'topic':'ex.a','guarantee':'AT_LEAST_ONCE'");
