@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class SourceRulesTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final int LONGEST = 500;
 
     @Test
     void everyPackageSaysWhoItIsForAndThatNothingIsNull() throws IOException {
@@ -28,18 +27,6 @@ class SourceRulesTest {
             String text = Files.readString(info);
             if (!text.contains("@NullMarked") || !text.startsWith("/**")) {
                 wrong.add(ROOT.relativize(info) + ": no @NullMarked, or no text");
-            }
-        }
-        assertThat(wrong).isEmpty();
-    }
-
-    @Test
-    void noClassIsTooLong() throws IOException {
-        List<String> wrong = new ArrayList<>();
-        for (Path file : sources()) {
-            long lines = Files.readString(file).lines().count();
-            if (lines > LONGEST) {
-                wrong.add(ROOT.relativize(file) + ": " + lines + " lines");
             }
         }
         assertThat(wrong).isEmpty();

@@ -73,9 +73,10 @@ class WireConformanceMonitorTest {
             systems.add(text(receiver, "system"));
         }
         assertThat(systems).containsExactly("PUBSUB", "QUEUE");
-Map<String, Object> plain = peer.ok("route.explain", "'topic':'ex.a','guarantee':'FIRE_AND_FORGET'");
-assertThat(list(plain, "receivers")).singleElement().asString().contains("PUBSUB");
-assertThat(list(plain, "excluded").toString())
+        Map<String, Object> plain =
+                peer.ok("route.explain", "'topic':'ex.a','guarantee':'FIRE_AND_FORGET'");
+        assertThat(list(plain, "receivers")).singleElement().asString().contains("PUBSUB");
+        assertThat(list(plain, "excluded").toString())
                 .contains("ex-q", "ex-off", "RPC", "guarantee", "reason");
         Map<String, Object> kept =
                 peer.ok("route.explain", "'topic':'ex.a','guarantee':'AT_LEAST_ONCE'");
