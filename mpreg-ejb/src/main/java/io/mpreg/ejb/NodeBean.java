@@ -72,7 +72,7 @@ public class NodeBean {
                     .forEach(key -> LOG.log(Level.WARNING, "{0}", key));
             platform = new ServerPlatform(configuration.workers(), threads);
             node = opened(configuration, platform);
-            node.onDeparture(platform.workers()::renew);
+            node.onApplicationStopped(platform.workers()::renew);
             running.started(node);
             vitals.begin(new LocalVitals(node, configuration.node().data(), probe));
             office.open(tickets(configuration, node, platform));

@@ -56,7 +56,7 @@ final class CacheRules {
         if (words.length != 4) {
             throw new IllegalArgumentException(String.join(" ", words));
         }
-        Invalidation.By by = Values.constant(Invalidation.By.class, words[2]);
+        Invalidation.By by = ValueParser.constant(Invalidation.By.class, words[2]);
         return new Trigger(TopicPattern.of(words[0]), words[1], new Invalidation(by, words[3]));
     }
 
@@ -70,7 +70,7 @@ final class CacheRules {
         }
         return new EventRule(
                 TopicPattern.of(words[0]),
-                Values.constants(CacheEvent.class, words[1].replace('+', ',')),
+                ValueParser.constants(CacheEvent.class, words[1].replace('+', ',')),
                 conditions);
     }
 

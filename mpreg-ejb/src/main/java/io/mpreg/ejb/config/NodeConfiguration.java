@@ -63,7 +63,7 @@ public record NodeConfiguration(
      */
     public static NodeConfiguration read(
             Function<String, Optional<String>> source, Iterable<String> names) {
-        Keys keys = new Keys(source);
+        ConfigReader keys = new ConfigReader(source);
         NodeKeys own = new NodeKeys(keys);
         SystemKeys systems = new SystemKeys(keys);
         QueueKeys queues = new QueueKeys(keys);

@@ -14,9 +14,9 @@ final class NodeKeys {
 
     private static final int NAME_LENGTH = 64;
 
-    private final Keys keys;
+    private final ConfigReader keys;
 
-    NodeKeys(Keys keys) {
+    NodeKeys(ConfigReader keys) {
         this.keys = keys;
     }
 

@@ -16,9 +16,9 @@ final class QueueKeys {
     private static final int MANY = 100_000_000;
     private static final long LARGE = 1L << 50;
 
-    private final Keys keys;
+    private final ConfigReader keys;
 
-    QueueKeys(Keys keys) {
+    QueueKeys(ConfigReader keys) {
         this.keys = keys;
     }
 

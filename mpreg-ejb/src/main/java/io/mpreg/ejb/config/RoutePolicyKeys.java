@@ -37,7 +37,7 @@ final class RoutePolicyKeys {
      *
      * @param names the names of all properties that there are
      */
-    static List<PolicyBook.Entry> read(Keys keys, Iterable<String> names) {
+    static List<PolicyBook.Entry> read(ConfigReader keys, Iterable<String> names) {
         Set<String> set = new TreeSet<>();
         for (String name : names) {
             // That is how an environment variable stands for a key.
@@ -77,11 +77,12 @@ final class RoutePolicyKeys {
             String option = words[i].substring(0, at < 0 ? words[i].length() : at);
             String value = at < 0 ? "" : words[i].substring(at + 1);
             switch (option.toLowerCase(Locale.ROOT)) {
-                case "kinds" -> kinds = Values.constants(RouteKind.class, commas(value));
-                case "priorities" -> priorities = Values.constants(Priority.class, commas(value));
-                case "prefer-local" -> local = at < 0 || Values.flag(value);
+                case "kinds" -> kinds = ValueParser.constants(RouteKind.class, commas(value));
+                case "priorities" ->
+                        priorities = ValueParser.constants(Priority.class, commas(value));
+                case "prefer-local" -> local = at < 0 || ValueParser.flag(value);
                 case "max-hops" -> hops = OptionalInt.of(Integer.parseInt(value));
-                case "max-latency" -> latency = Optional.of(Values.duration(value));
+                case "max-latency" -> latency = Optional.of(ValueParser.duration(value));
                 case "max-cost" -> cost = OptionalDouble.of(Double.parseDouble(value));
                 case "min-reliability" ->
                         reliability = OptionalDouble.of(Double.parseDouble(value));

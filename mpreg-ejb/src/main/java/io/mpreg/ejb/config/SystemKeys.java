@@ -25,9 +25,9 @@ final class SystemKeys {
     private static final int MANY = 100_000_000;
     private static final long LARGE = 1L << 50;
 
-    private final Keys keys;
+    private final ConfigReader keys;
 
-    SystemKeys(Keys keys) {
+    SystemKeys(ConfigReader keys) {
         this.keys = keys;
     }
 

@@ -22,9 +22,9 @@ final class TransportKeys {
     /** Clients gather messages in frames of so many bytes. */
     private static final int SMALLEST_FRAME = 64 << 10;
 
-    private final Keys keys;
+    private final ConfigReader keys;
 
-    TransportKeys(Keys keys) {
+    TransportKeys(ConfigReader keys) {
         this.keys = keys;
     }
 

@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerPool implements Executor, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(WorkerPool.class.getName());
-    private static final Duration PATIENCE = Duration.ofMillis(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
 
     /** After how many looks without a single task done all threads count as blocked. */
-    private static final int STUCK_LOOKS = 10;
+    private static final int STUCK_CHECKS = 10;
 
     /** How long a thread beyond the usual number waits for work: less than a round takes. */
-    private static final long SPARE_MILLIS = 5;
+    private static final long KEEP_ALIVE_MILLIS = 5;
 
-    private static final Duration REST = Duration.ofMillis(20);
+    private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(20);
     private static final long STOP_SECONDS = 5;
 
     private final WorkerSettings settings;
@@ -100,7 +100,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         renewing = true;
         // Threads beyond the core end when they have had nothing to do for a moment.
         pool.setCorePoolSize(0);
-        timers.schedule(REST, this::renewed);
+        timers.schedule(IDLE_CHECK_INTERVAL, this::renewed);
     }
 
     private void renewed() {
@@ -110,7 +110,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         int latest = generation.get();
         renewing = living.values().stream().anyMatch(born -> born < latest);
         if (renewing) {
-            timers.schedule(REST.multipliedBy(50), this::renewed);
+            timers.schedule(IDLE_CHECK_INTERVAL.multipliedBy(50), this::renewed);
         }
     }
 
@@ -161,7 +161,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
             super(
                     settings.threads(),
                     settings.maxThreads(),
-                    SPARE_MILLIS,
+                    KEEP_ALIVE_MILLIS,
                     TimeUnit.MILLISECONDS,
                     new ArrayBlockingQueue<>(settings.maxWaiting()),
                     threads);
@@ -179,7 +179,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
 
     private void watch() {
         if (watched.compareAndSet(false, true)) {
-            timers.schedule(PATIENCE, new Watch(pool.getCompletedTaskCount(), 1));
+            timers.schedule(CHECK_INTERVAL, new Watch(pool.getCompletedTaskCount(), 1));
         }
     }
 
@@ -214,14 +214,14 @@ public final class WorkerPool implements Executor, AutoCloseable {
             int waiting = pool.getQueue().size();
             if (waiting > 0) {
                 long done = pool.getCompletedTaskCount();
-                boolean stuck = done == completed && looks >= STUCK_LOOKS;
+                boolean stuck = done == completed && looks >= STUCK_CHECKS;
                 if (stuck || leavesProcessorsIdle()) {
                     grow(Math.min(waiting, settings.threads()));
                 }
-                again(PATIENCE, done == completed && !stuck ? looks + 1 : 1, done);
+                again(CHECK_INTERVAL, done == completed && !stuck ? looks + 1 : 1, done);
             } else if (pool.getCorePoolSize() > settings.threads()
                     && pool.getActiveCount() >= settings.threads()) {
-                again(REST, 1, pool.getCompletedTaskCount());
+                again(IDLE_CHECK_INTERVAL, 1, pool.getCompletedTaskCount());
             } else {
                 pool.setCorePoolSize(settings.threads());
                 watched.set(false);

@@ -24,7 +24,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.FaultToleranceExceptio
 public final class LocalVitals implements Vitals {
 
     private static final Logger LOG = System.getLogger(LocalVitals.class.getName());
-    private static final long LONGEST_S = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final LocalNode local;
     private final Path data;
@@ -72,7 +72,7 @@ public final class LocalVitals implements Vitals {
 
     private boolean isWritable() {
         try {
-            return probe.write(data).toCompletableFuture().get(LONGEST_S, TimeUnit.SECONDS);
+            return probe.write(data).toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 public final class CachedResults implements ResultCache {
 
-    private static final int LONGEST_NAME = 400;
+    private static final int MAX_NAME_LENGTH = 400;
 
     private final CacheEngine engine;
     private final CacheClient region;
@@ -80,7 +80,7 @@ public final class CachedResults implements ResultCache {
             add(digest, argument.getValue());
         }
         String function = key.function();
-        String start = function.length() <= LONGEST_NAME ? function : "long";
+        String start = function.length() <= MAX_NAME_LENGTH ? function : "long";
         return start + '.' + key.version() + '.' + HexFormat.of().formatHex(digest.digest());
     }
 

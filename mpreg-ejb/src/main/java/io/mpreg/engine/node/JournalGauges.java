@@ -10,7 +10,7 @@ final class JournalGauges {
 
     private JournalGauges() {}
 
-    static void show(NodeMonitor monitor, JournalStore store) {
+    static void register(NodeMonitor monitor, JournalStore store) {
         gauge(monitor, store, "segments", JournalStatus::segments);
         gauge(monitor, store, "bytes", JournalStatus::bytes);
         gauge(monitor, store, "liveBytes", JournalStatus::liveBytes);

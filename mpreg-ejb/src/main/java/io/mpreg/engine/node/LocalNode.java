@@ -39,13 +39,13 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private final NodeInfo info;
     private final Systems systems;
     private final Sessions sessions;
-    private final Departure departure;
+    private final ApplicationCleanup cleanup;
     private volatile boolean stopping;
 
     private LocalNode(NodeSettings settings, Platform platform) {
         this.info = settings.identity().info();
         this.systems = new Systems(settings, info, platform);
-        this.departure = new Departure(systems.router(), platform.timers());
+        this.cleanup = new ApplicationCleanup(systems.router(), platform.timers());
         this.sessions =
                 new Sessions(
                         settings.session(),
@@ -98,12 +98,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     @Override
     public void left(String application) {
-        departure.begin();
+        cleanup.begin();
     }
 
     /** Runs an action from now on whenever an application in this process has gone. */
-    public void onDeparture(Runnable action) {
-        departure.surroundings(action);
+    public void onApplicationStopped(Runnable action) {
+        cleanup.hook(action);
     }
 
     /** Where connections come in. */
@@ -150,7 +150,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        Ending.of(List.of(sessions, systems));
+        Shutdown.closeAll(List.of(sessions, systems));
     }
 
     private SessionClient sessionClient(Caller caller) {

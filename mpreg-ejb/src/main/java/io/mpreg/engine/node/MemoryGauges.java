@@ -14,7 +14,7 @@ final class MemoryGauges {
 
     private MemoryGauges() {}
 
-    static void show(NodeMonitor monitor, MemoryBudget memory) {
+    static void register(NodeMonitor monitor, MemoryBudget memory) {
         monitor.gauge("memory.limit", memory::limit);
         monitor.gauge("memory.used", memory::used);
         monitor.gauge("memory.refused", memory::refused);

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** The routing policies of the node for one client. */
 public final class NodeRouting implements RoutingClient {
 
-    private static final int LONGEST_NAME = 200;
+    private static final int MAX_NAME_LENGTH = 200;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final PolicyBook book;
@@ -41,13 +41,13 @@ public final class NodeRouting implements RoutingClient {
 
     @Override
     public boolean put(RoutePolicy policy) {
-        admit();
+        requireOperator();
         return book.put(entry(policy, Source.OPERATION));
     }
 
     @Override
     public boolean remove(String name) {
-        admit();
+        requireOperator();
         return book.remove(name);
     }
 
@@ -64,7 +64,7 @@ public final class NodeRouting implements RoutingClient {
                 .toList();
     }
 
-    private void admit() {
+    private void requireOperator() {
         if (!caller.mayOperate()) {
             throw MpregException.of(
                     ErrorCode.FORBIDDEN,
@@ -121,7 +121,7 @@ public final class NodeRouting implements RoutingClient {
     }
 
     private static boolean isName(String name) {
-        return !name.isBlank() && name.length() <= LONGEST_NAME && !name.equals("default");
+        return !name.isBlank() && name.length() <= MAX_NAME_LENGTH && !name.equals("default");
     }
 
     private static void check(String field, boolean valid, String reason) {

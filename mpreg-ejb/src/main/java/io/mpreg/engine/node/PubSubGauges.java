@@ -12,7 +12,7 @@ final class PubSubGauges {
 
     private PubSubGauges() {}
 
-    static void show(NodeMonitor monitor, Exchange exchange) {
+    static void register(NodeMonitor monitor, Exchange exchange) {
         gauge(monitor, exchange, "subscriptions", ExchangeStatistics::subscriptions);
         gauge(monitor, exchange, "delivered", ExchangeStatistics::delivered);
         gauge(monitor, exchange, "failed", ExchangeStatistics::failed);

@@ -66,11 +66,11 @@ final class Systems implements AutoCloseable {
         gate = new Gate(settings.gate());
         memory = new MemoryBudget(settings.memory(), platform.workers());
         try {
-            monitor = begun(new NodeMonitor(settings.monitor(), info, platform, ulids));
+            monitor = track(new NodeMonitor(settings.monitor(), info, platform, ulids));
             router = new UnifiedRouter(info, settings.router(), platform.clock());
             policies = new PolicyBook(router, settings.router().policies());
             cache =
-                    begun(
+                    track(
                             new CacheEngine(
                                     settings.cache(),
                                     info,
@@ -85,7 +85,7 @@ final class Systems implements AutoCloseable {
                             settings.data().resolve("queues"), settings.journal(), platform, ulids);
             started.push(store);
             queues =
-                    begun(
+                    track(
                             new QueueEngine(
                                     settings.queue(),
                                     info,
@@ -97,7 +97,7 @@ final class Systems implements AutoCloseable {
                                     memory));
             durables = durables(settings);
             exchange =
-                    begun(
+                    track(
                             new Exchange(
                                     settings.pubSub(),
                                     info,
@@ -108,7 +108,7 @@ final class Systems implements AutoCloseable {
                                     durables,
                                     memory));
             rpc =
-                    begun(
+                    track(
                             new RpcEngine(
                                     settings.rpc(),
                                     info,
@@ -128,9 +128,9 @@ final class Systems implements AutoCloseable {
                 rpc.tellCommands();
             }
             exchange.keepPublicationsIn(queues::existing);
-            JournalGauges.show(monitor, store);
-            PubSubGauges.show(monitor, exchange);
-            MemoryGauges.show(monitor, memory);
+            JournalGauges.register(monitor, store);
+            PubSubGauges.register(monitor, exchange);
+            MemoryGauges.register(monitor, memory);
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -142,7 +142,7 @@ final class Systems implements AutoCloseable {
                 settings.data().resolve("pubsub"), settings.pubSub().durability(), platform, ulids);
     }
 
-    private <T extends AutoCloseable> T begun(T system) {
+    private <T extends AutoCloseable> T track(T system) {
         started.push(system);
         return system;
     }
@@ -204,6 +204,6 @@ final class Systems implements AutoCloseable {
 
     @Override
     public void close() {
-        Ending.of(started);
+        Shutdown.closeAll(started);
     }
 }

@@ -37,7 +37,7 @@ class GoneApplicationTest {
                 LocalNode.start(
                         NodeSettings.defaults(new NodeIdentity("n", "c"), folder),
                         platform.platform());
-        node.onDeparture(platform.workers()::renew);
+        node.onApplicationStopped(platform.workers()::renew);
     }
 
     @AfterEach

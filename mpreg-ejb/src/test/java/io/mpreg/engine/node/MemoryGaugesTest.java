@@ -25,7 +25,7 @@ class MemoryGaugesTest {
                         new Platform(time, time, Runnable::run, Thread::new),
                         new UlidSource(time, new Random(1)));
         MemoryBudget memory = new MemoryBudget(1000, Runnable::run);
-        MemoryGauges.show(monitor, memory);
+        MemoryGauges.register(monitor, memory);
         memory.account("cache").add(200);
         assertThat(monitor.client().health().status()).isEqualTo(HealthStatus.HEALTHY);
         memory.account("pubsub").add(750);

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.mpreg.api.Payload;
 
 /** Caffeine as it comes. */
-final class BareCaffeine implements Subject {
+final class BareCaffeine implements CacheSubject {
 
     private final Cache<String, Payload> cache;
 

@@ -37,20 +37,21 @@ public final class CacheWorkload implements Workload {
         int rounds = options.number("rounds", quick ? 5 : 9);
         boolean monitored = "on".equals(options.settings().get("monitor"));
         Access access = Access.zipf(keys, operations);
-        Map<String, Subject> subjects = new LinkedHashMap<>();
+        Map<String, CacheSubject> subjects = new LinkedHashMap<>();
         try {
             subjects.put("mpreg", new RegionSubject(keys / 2, monitored));
             peers(options, lines, keys / 2, subjects);
             Map<String, Series> results = rounds(access, rounds, quick, subjects, lines);
             report(results, keys, operations, monitored, lines);
         } finally {
-            for (Subject subject : subjects.values()) {
+            for (CacheSubject subject : subjects.values()) {
                 subject.close();
             }
         }
     }
 
-    private void peers(Options options, Lines lines, int capacity, Map<String, Subject> subjects)
+    private void peers(
+            Options options, Lines lines, int capacity, Map<String, CacheSubject> subjects)
             throws Exception {
         if (options.measures("caffeine")) {
             subjects.put("caffeine", new BareCaffeine(capacity));
@@ -74,14 +75,18 @@ public final class CacheWorkload implements Workload {
     }
 
     private static Map<String, Series> rounds(
-            Access access, int rounds, boolean quick, Map<String, Subject> subjects, Lines lines)
+            Access access,
+            int rounds,
+            boolean quick,
+            Map<String, CacheSubject> subjects,
+            Lines lines)
             throws Exception {
         Map<String, Series> results = new LinkedHashMap<>();
         int warmUps = quick ? 3 : 5;
         for (int round = 1 - warmUps; round <= rounds; round++) {
             Map<String, Tally> tallies = new LinkedHashMap<>();
             for (int turn = 0; turn < TURNS; turn++) {
-                for (Map.Entry<String, Subject> subject : subjects.entrySet()) {
+                for (Map.Entry<String, CacheSubject> subject : subjects.entrySet()) {
                     String name = subject.getKey();
                     tallies.computeIfAbsent(name, n -> new Tally())
                             .turn(subject.getValue(), access, turn, share(name));
@@ -114,7 +119,7 @@ public final class CacheWorkload implements Workload {
         private long found;
         private long nanos;
 
-        void turn(Subject subject, Access access, int turn, int share) throws Exception {
+        void turn(CacheSubject subject, Access access, int turn, int share) throws Exception {
             int each = access.operations() / TURNS;
             int from = turn * each;
             int to = from + each / share;

@@ -3,7 +3,7 @@ package io.mpreg.bench.cache;
 import java.util.Map;
 
 /** A map of Hazelcast with a near cache, on one member in this process. */
-final class HazelcastSubject implements Subject {
+final class HazelcastSubject implements CacheSubject {
 
     private static final String CONFIG =
             """

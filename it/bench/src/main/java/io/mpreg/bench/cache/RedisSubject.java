@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A {@code redis-server} from the PATH on loopback, spoken to in batches of commands. */
-final class RedisSubject implements Subject {
+final class RedisSubject implements CacheSubject {
 
     private static final int PORT = 16_379;
     private static final int PIPELINE = 100;

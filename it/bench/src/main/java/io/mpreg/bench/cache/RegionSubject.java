@@ -28,7 +28,7 @@ import java.util.concurrent.Executors;
 /**
  * A region of MPREG in INVALIDATION mode on one node, looked up by its name for every operation.
  */
-final class RegionSubject implements Subject {
+final class RegionSubject implements CacheSubject {
 
     private final ThreadTimers timers = new ThreadTimers(RegionSubject::thread);
     private final ExecutorService workers = Executors.newFixedThreadPool(2, RegionSubject::thread);

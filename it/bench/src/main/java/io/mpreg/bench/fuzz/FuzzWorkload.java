@@ -81,7 +81,7 @@ public final class FuzzWorkload implements Workload {
         Diagnostics server = new Diagnostics(node.pid());
         lines.progress("warming up, then alone, then under attack");
         // The first attack loads classes and fills caches and rings, which stay.
-        Raid raid = new Raid(node.spec().port(), connections, bystander);
+        FuzzRun raid = new FuzzRun(node.spec().port(), connections, bystander);
         raid.run(frames.warmUp(), false, -seed, 60);
         long heapBefore = server.liveHeapBytes();
         long threadsBefore = server.threads();
@@ -104,7 +104,7 @@ public final class FuzzWorkload implements Workload {
         long taken = bystander.framesIn();
         long malformed = bystander.malformedFrames();
         long begun = System.nanoTime();
-        Raid.Toll toll =
+        FuzzRun.Result toll =
                 raid.run(frames.all(), false, seed, quick ? QUICK_S : TimeUnit.HOURS.toSeconds(4));
         double seconds = (System.nanoTime() - begun) / 1e9;
 
@@ -141,8 +141,8 @@ public final class FuzzWorkload implements Workload {
 
     private static String name(int code) {
         return switch (code) {
-            case Attacker.CUT -> "by_client";
-            case Attacker.REFUSED -> "handshake_refused";
+            case FuzzClient.CUT -> "by_client";
+            case FuzzClient.REFUSED -> "handshake_refused";
             case RawSocket.NEVER -> "never";
             default -> Integer.toString(code);
         };

@@ -19,12 +19,13 @@ public final class ChildNode {
     public static void main(String[] args) throws Exception {
         EngineNode node = new EngineNode(Path.of(args[0]));
         int first = Integer.parseInt(args[1]);
-        Life life = new Life(node.queues("bench"), new Speaker(), first, Long.parseLong(args[2]));
+        ClientRun life =
+                new ClientRun(node.queues("bench"), new Speaker(), first, Long.parseLong(args[2]));
         life.recover();
         life.work();
     }
 
-    private static final class Speaker implements Witness {
+    private static final class Speaker implements MessageObserver {
 
         private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
 

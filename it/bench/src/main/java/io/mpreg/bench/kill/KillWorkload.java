@@ -33,10 +33,10 @@ public final class KillWorkload implements Workload {
         int rounds = options.number("rounds", options.flags().contains("--quick") ? 3 : 200);
         long seed = options.number("seed", 1);
         Path data = servers.fresh("kill").resolve("data");
-        Victim victim =
+        KillTarget victim =
                 on.equals(JVM)
-                        ? new JvmVictim(data, EARLY_PERCENT)
-                        : new ServerVictim(servers, Product.of(on), data);
+                        ? new JvmTarget(data, EARLY_PERCENT)
+                        : new ServerTarget(servers, Product.of(on), data);
         Trial trial = new Trial(victim, new Random(seed));
         Series lost = new Series();
         Series returned = new Series();

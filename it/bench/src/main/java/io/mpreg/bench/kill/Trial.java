@@ -6,16 +6,16 @@ import java.util.Random;
 /** Lives and kills of one victim, one after the other. */
 final class Trial {
 
-    private final Victim victim;
+    private final KillTarget victim;
     private final Random random;
-    private final Books books = new Books();
+    private final MessageAudit books = new MessageAudit();
 
-    Trial(Victim victim, Random random) {
+    Trial(KillTarget victim, Random random) {
         this.victim = victim;
         this.random = random;
     }
 
-    Books books() {
+    MessageAudit books() {
         return books;
     }
 

@@ -14,14 +14,14 @@ final class Flow {
     private static final long PAUSE_NS = 20_000;
 
     private final Carrier carrier;
-    private final Tally tally;
+    private final DeliveryCounts tally;
     private final int window;
     private long published;
 
     /**
      * @param window how many messages may be under way
      */
-    Flow(Carrier carrier, Tally tally, int window) {
+    Flow(Carrier carrier, DeliveryCounts tally, int window) {
         this.carrier = carrier;
         this.tally = tally;
         this.window = window;

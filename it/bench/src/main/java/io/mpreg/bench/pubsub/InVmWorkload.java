@@ -66,7 +66,7 @@ public final class InVmWorkload implements Workload {
 
     private static double round(Class<?> type, Object value, int messages) {
         try (LocalPubSub node = new LocalPubSub(PubSubSettings.defaults())) {
-            Tally tally = new Tally(1);
+            DeliveryCounts tally = new DeliveryCounts(1);
             node.client("subscriber")
                     .subscribe(
                             SubscriptionSpec.of(PATTERN).onSlow(SlowConsumerPolicy.BLOCK),

@@ -28,7 +28,7 @@ final class MpregCarrier implements Carrier {
      * @param connections how many connections subscribe
      * @param each how many subscriptions each has
      */
-    MpregCarrier(String url, int bytes, int connections, int each, Tally tally) {
+    MpregCarrier(String url, int bytes, int connections, int each, DeliveryCounts tally) {
         for (int c = 0; c < connections; c++) {
             RemoteMpregClient client = connect(url, "subscriber");
             for (int s = 0; s < each; s++) {

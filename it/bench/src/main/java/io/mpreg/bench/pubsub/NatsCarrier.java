@@ -16,7 +16,8 @@ final class NatsCarrier implements Carrier {
     private final byte[] head;
     private final byte[] payload;
 
-    NatsCarrier(String url, int bytes, int connections, int each, Tally tally) throws IOException {
+    NatsCarrier(String url, int bytes, int connections, int each, DeliveryCounts tally)
+            throws IOException {
         for (int c = 0; c < connections; c++) {
             NatsPipe pipe = new NatsPipe(url, tally::received);
             for (int s = 0; s < each; s++) {

@@ -20,7 +20,7 @@ final class NatsClientCarrier implements Carrier {
     private final Connection publisher;
     private final byte[] payload;
 
-    NatsClientCarrier(String url, int bytes, int subscribing, int each, Tally tally)
+    NatsClientCarrier(String url, int bytes, int subscribing, int each, DeliveryCounts tally)
             throws Exception {
         for (int c = 0; c < subscribing; c++) {
             Connection connection = connect(url);

@@ -20,7 +20,8 @@ final class RedisCarrier implements Carrier {
     private final OutputStream publisher;
     private final byte[] command;
 
-    RedisCarrier(int port, int bytes, int connections, int each, Tally tally) throws IOException {
+    RedisCarrier(int port, int bytes, int connections, int each, DeliveryCounts tally)
+            throws IOException {
         for (int c = 0; c < connections; c++) {
             Socket socket = connect(port);
             LineInput in = new LineInput(socket.getInputStream(), BUFFER);
@@ -78,7 +79,8 @@ final class RedisCarrier implements Carrier {
         thread.start();
     }
 
-    private static void count(LineInput in, Tally tally, int first, int each) throws IOException {
+    private static void count(LineInput in, DeliveryCounts tally, int first, int each)
+            throws IOException {
         int next = 0;
         while (true) {
             in.line();

@@ -61,7 +61,7 @@ public final class SocketWorkload implements Workload {
         lines.progress("starting " + product.label());
         String streams = options.settings().getOrDefault("streams", "true");
         RunningNode node = start(product, streams);
-        try (Lineup lineup = new Lineup(options, lines, bytes, connections, each)) {
+        try (TopicSubjects lineup = new TopicSubjects(options, lines, bytes, connections, each)) {
             lineup.mpreg(node.spec().webSocket());
             lineup.nats();
             lineup.redis();
@@ -88,18 +88,18 @@ public final class SocketWorkload implements Workload {
                         Set.of(Application.MPREG)));
     }
 
-    private static void rounds(Options options, Lines lines, List<Contender> contenders)
+    private static void rounds(Options options, Lines lines, List<TopicSubject> contenders)
             throws Exception {
         boolean quick = options.flags().contains("--quick");
         int rounds = options.number("rounds", 5);
         int seconds = options.number("seconds", quick ? 1 : 5);
         lines.progress("warming up");
-        for (Contender contender : contenders) {
+        for (TopicSubject contender : contenders) {
             contender.flow().run(quick ? 3 : 10);
         }
         for (int round = 1; round <= rounds; round++) {
             StringBuilder said = new StringBuilder("round " + round + " of " + rounds);
-            for (Contender contender : contenders) {
+            for (TopicSubject contender : contenders) {
                 contender.rates().add(contender.flow().run(seconds));
                 said.append(", ").append(contender.name()).append(' ');
                 said.append(Math.round(contender.rates().last()));
@@ -109,7 +109,11 @@ public final class SocketWorkload implements Workload {
     }
 
     private void print(
-            Options options, Lines lines, Product product, int bytes, List<Contender> contenders) {
+            Options options,
+            Lines lines,
+            Product product,
+            int bytes,
+            List<TopicSubject> contenders) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("on", product.label());
         settings.put("bytes", bytes);
@@ -117,9 +121,9 @@ public final class SocketWorkload implements Workload {
         settings.put("subscribers", connections * each);
         settings.put("connections", connections);
         settings.put("window", options.number("window", 2048));
-        Contender mpreg = contenders.get(0);
+        TopicSubject mpreg = contenders.get(0);
         lines.result(metric, mpreg.rates(), settings);
-        for (Contender peer : contenders.subList(1, contenders.size())) {
+        for (TopicSubject peer : contenders.subList(1, contenders.size())) {
             Map<String, Object> all = new LinkedHashMap<>(settings);
             all.remove("on");
             all.putAll(peer.settings());
@@ -128,7 +132,7 @@ public final class SocketWorkload implements Workload {
         }
     }
 
-    private double target(Contender peer) {
+    private double target(TopicSubject peer) {
         return targets.getOrDefault(peer.name(), targets.get("nats"));
     }
 }

@@ -106,8 +106,8 @@ public final class DepthWorkload implements Workload {
     private static double throughput(QueueClient queues, int bytes, int messages, int times)
             throws Exception {
         double last = 0;
-        try (EvenBroker broker = new EvenBroker(queues, QUEUE, bytes)) {
-            Stream stream = new Stream(broker, broker.acknowledged(), IN_FLIGHT);
+        try (ConstantDepthBroker broker = new ConstantDepthBroker(queues, QUEUE, bytes)) {
+            SendLoop stream = new SendLoop(broker, broker.acknowledged(), IN_FLIGHT);
             for (int i = 0; i < times; i++) {
                 last = stream.run(messages);
             }

@@ -49,7 +49,7 @@ public final class LatencyWorkload implements Workload {
                 subjects.add(new Subject("raw-force", raw));
             }
             if (options.measures("artemis")) {
-                Optional<Brokers> artemis = Brokers.artemis(root);
+                Optional<EmbeddedBroker> artemis = EmbeddedBroker.artemis(root);
                 if (artemis.isPresent()) {
                     artemis.get()
                             .start(
@@ -112,9 +112,9 @@ public final class LatencyWorkload implements Workload {
         final String name;
         final Series p50 = new Series();
         final Series p99 = new Series();
-        private final Blocking sender;
+        private final BlockingSender sender;
 
-        Subject(String name, Blocking sender) {
+        Subject(String name, BlockingSender sender) {
             this.name = name;
             this.sender = sender;
         }

@@ -5,7 +5,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 
 /** Sends to a queue that nobody consumes. */
-final class MpregBlocking implements Blocking {
+final class MpregBlocking implements BlockingSender {
 
     private static final String QUEUE = "latency";
 

@@ -52,7 +52,7 @@ public final class OverloadWorkload implements Workload {
         int seconds = options.number("seconds", quick ? 2 : 10);
         int bytes = options.number("bytes", 1024);
         int times = options.number("times", 5);
-        String way = options.settings().getOrDefault("way", Contender.IN_VM);
+        String way = options.settings().getOrDefault("way", QueueSubject.IN_VM);
         try (OverloadNode node = node(way, options, lines)) {
             QueueClient queues = node.client("bench");
             List<QueueClient> offering = new ArrayList<>();
@@ -89,7 +89,7 @@ public final class OverloadWorkload implements Workload {
 
     private void round(QueueClient queues, List<QueueClient> offering, int bytes, int seconds)
             throws Exception {
-        peak.add(new Stream(sender(queues, bytes), counted(), IN_FLIGHT).run(seconds * 1.0));
+        peak.add(new SendLoop(sender(queues, bytes), counted(), IN_FLIGHT).run(seconds * 1.0));
         overload(offering, bytes, seconds);
     }
 
@@ -102,7 +102,7 @@ public final class OverloadWorkload implements Workload {
 
     private OverloadNode node(String way, Options options, Lines lines) throws Exception {
         Servers servers = new Servers(root);
-        if (way.equals(Contender.IN_VM)) {
+        if (way.equals(QueueSubject.IN_VM)) {
             return OverloadNode.here(servers.fresh("overload").resolve("node"));
         }
         Product product = Product.of(options.settings().getOrDefault("on", "liberty"));

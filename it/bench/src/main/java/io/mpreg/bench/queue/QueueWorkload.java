@@ -26,11 +26,11 @@ public final class QueueWorkload implements Workload {
         boolean quick = options.flags().contains("--quick");
         Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
         String ways = options.settings().getOrDefault("ways", "in-vm,socket");
-        boolean inVm = ways.contains(Contender.IN_VM);
-        boolean socket = ways.contains(Contender.SOCKET);
+        boolean inVm = ways.contains(QueueSubject.IN_VM);
+        boolean socket = ways.contains(QueueSubject.SOCKET);
         int bytes = options.number("bytes", 1024);
         int inFlight = options.number("in-flight", 512);
-        try (Line line = new Line(root, options, lines, bytes, inFlight)) {
+        try (QueueSubjects line = new QueueSubjects(root, options, lines, bytes, inFlight)) {
             if (inVm) {
                 line.node();
             }
@@ -59,15 +59,15 @@ public final class QueueWorkload implements Workload {
     }
 
     private static void rounds(
-            Lines lines, List<Contender> contenders, double warmUp, double seconds, int rounds)
+            Lines lines, List<QueueSubject> contenders, double warmUp, double seconds, int rounds)
             throws Exception {
         lines.progress("warming up");
-        for (Contender contender : contenders) {
+        for (QueueSubject contender : contenders) {
             contender.stream().run(warmUp);
         }
         for (int round = 1; round <= rounds; round++) {
             StringBuilder said = new StringBuilder("round " + round + " of " + rounds);
-            for (Contender one : contenders) {
+            for (QueueSubject one : contenders) {
                 one.rates().add(one.stream().run(seconds));
                 said.append(", ").append(one.name()).append(' ').append(one.way()).append(' ');
                 said.append(Math.round(one.rates().last()));
@@ -77,8 +77,8 @@ public final class QueueWorkload implements Workload {
     }
 
     private static void print(
-            Lines lines, List<Contender> contenders, Map<String, Object> settings) {
-        for (Contender one : contenders) {
+            Lines lines, List<QueueSubject> contenders, Map<String, Object> settings) {
+        for (QueueSubject one : contenders) {
             Map<String, Object> all = new LinkedHashMap<>(settings);
             all.put("way", one.way());
             all.put("guarantee", one.guarantee());
@@ -88,8 +88,8 @@ public final class QueueWorkload implements Workload {
                 lines.peer(one.name(), "messages_per_s", one.rates(), all);
             }
         }
-        for (Contender mpreg : contenders.stream().filter(Contender::isMpreg).toList()) {
-            for (Contender peer : contenders) {
+        for (QueueSubject mpreg : contenders.stream().filter(QueueSubject::isMpreg).toList()) {
+            for (QueueSubject peer : contenders) {
                 if (!peer.isMpreg() && peer.way().equals(mpreg.way())) {
                     lines.ratio(
                             "messages_per_s",
@@ -103,9 +103,9 @@ public final class QueueWorkload implements Workload {
         }
     }
 
-    private static double target(Contender peer) {
+    private static double target(QueueSubject peer) {
         if (peer.name().equals("artemis")) {
-            return peer.way().equals(Contender.IN_VM) ? 4 : 2;
+            return peer.way().equals(QueueSubject.IN_VM) ? 4 : 2;
         }
         return peer.name().equals("rabbitmq") ? 4 : 1;
     }

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /** Blocks of 4 KiB written over ones that were there before, each forced: the least there is. */
-final class RawForce implements Blocking {
+final class RawForce implements BlockingSender {
 
     private static final int BLOCK = 4096;
     private static final int BLOCKS = 4096;

@@ -6,7 +6,7 @@ import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.topics.Corpus;
-import io.mpreg.bench.topics.Gauge;
+import io.mpreg.bench.topics.JvmMeter;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.topic.TopicName;
@@ -104,12 +104,12 @@ public final class RouterWorkload implements Workload {
                 router.add(change, passing);
                 router.remove(change, passing);
             }
-            long begun = Gauge.ran();
+            long begun = JvmMeter.ran();
             for (int i = 0; i < BATCH; i++) {
                 reached += router.route(topics[at], MessageKind.PUBSUB).targets().size();
                 at = at + 1 == topics.length ? 0 : at + 1;
             }
-            spent += Gauge.ran() - begun;
+            spent += JvmMeter.ran() - begun;
             routes += BATCH;
         }
         if (counts) {

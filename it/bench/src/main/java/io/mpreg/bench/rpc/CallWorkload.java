@@ -39,7 +39,7 @@ public final class CallWorkload implements Workload {
         lines.progress("starting " + product.label());
         String streams = options.settings().getOrDefault("streams", "true");
         RunningNode node = start(product, streams);
-        try (Lineup lineup = new Lineup(options, lines, bytes)) {
+        try (CallSubjects lineup = new CallSubjects(options, lines, bytes)) {
             lineup.mpreg(node.spec().webSocket());
             lineup.nats();
             lineup.vertx(root);
@@ -65,7 +65,7 @@ public final class CallWorkload implements Workload {
                         Set.of(Application.MPREG)));
     }
 
-    private static void rounds(Options options, Lines lines, List<Subject> subjects)
+    private static void rounds(Options options, Lines lines, List<CallSubject> subjects)
             throws Exception {
         boolean quick = options.flags().contains("--quick");
         int rounds = options.number("rounds", quick ? 3 : 5);
@@ -73,29 +73,29 @@ public final class CallWorkload implements Workload {
         int seconds = options.number("seconds", quick ? 1 : 5);
         int callers = options.number("callers", 64);
         lines.progress("warming up");
-        for (Subject subject : subjects) {
+        for (CallSubject subject : subjects) {
             Callers.latency(subject.callee(), calls);
             Callers.throughput(subject.callee(), callers, quick ? 2 : 10);
         }
         for (int round = 1; round <= rounds; round++) {
             lines.progress("round " + round + " of " + rounds);
-            for (Subject subject : subjects) {
+            for (CallSubject subject : subjects) {
                 subject.latency().add(Callers.latency(subject.callee(), calls));
                 subject.throughput().add(Callers.throughput(subject.callee(), callers, seconds));
             }
         }
     }
 
-    private static void print(Options options, Lines lines, int bytes, List<Subject> subjects) {
+    private static void print(Options options, Lines lines, int bytes, List<CallSubject> subjects) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("on", options.settings().getOrDefault("on", "liberty"));
         settings.put("bytes", bytes);
         settings.put("streams", options.settings().getOrDefault("streams", "true"));
         settings.put("callers", options.number("callers", 64));
-        Subject mpreg = subjects.get(0);
+        CallSubject mpreg = subjects.get(0);
         lines.result("latency_p50_us", mpreg.latency(), settings);
         lines.result("calls_per_s", mpreg.throughput(), settings);
-        for (Subject peer : subjects.subList(1, subjects.size())) {
+        for (CallSubject peer : subjects.subList(1, subjects.size())) {
             Map<String, Object> all = new LinkedHashMap<>(settings);
             all.remove("on");
             all.putAll(peer.settings());

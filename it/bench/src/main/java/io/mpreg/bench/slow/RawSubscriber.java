@@ -24,7 +24,7 @@ final class RawSubscriber implements AutoCloseable {
     private final boolean deaf;
     private final AtomicInteger cutOff = new AtomicInteger();
     private volatile boolean closed;
-    private volatile Ears ears;
+    private volatile Connection ears;
 
     /**
      * @param deaf whether it reads nothing
@@ -42,8 +42,8 @@ final class RawSubscriber implements AutoCloseable {
         return cutOff.get();
     }
 
-    private Ears connect() {
-        Ears made = new Ears();
+    private Connection connect() {
+        Connection made = new Connection();
         made.socket =
                 http.newWebSocketBuilder()
                         .subprotocols("mpreg.v1.json")
@@ -58,7 +58,7 @@ final class RawSubscriber implements AutoCloseable {
 
     /** Looks whether it was cut off, and comes back if it was. */
     void comeBack() {
-        Ears now = ears;
+        Connection now = ears;
         // Who does not read does not see the end either; sending shows it.
         boolean over = now.socket.isOutputClosed();
         if (!over) {
@@ -86,7 +86,7 @@ final class RawSubscriber implements AutoCloseable {
     /**
      * One connection: it hears the replies to its two requests; after that nothing if it is deaf.
      */
-    private static final class Ears implements WebSocket.Listener {
+    private static final class Connection implements WebSocket.Listener {
 
         private volatile WebSocket socket;
         private volatile boolean deaf;

@@ -52,7 +52,7 @@ public final class SlowWorkload implements Workload {
                                 folder.resolve("data"),
                                 Map.of(),
                                 Set.of(Application.MPREG)));
-        List<Company> companies = companies(deaf);
+        List<OtherSubscribers> companies = companies(deaf);
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("on", product.label());
         settings.put("messagesWithDeaf", rounds * messages);
@@ -62,16 +62,16 @@ public final class SlowWorkload implements Workload {
         int lostWarmingUp;
         int refused;
         long dropped;
-        try (Healthy healthy = new Healthy(node.spec().webSocket())) {
+        try (MeasuredSubscriber healthy = new MeasuredSubscriber(node.spec().webSocket())) {
             lines.progress("warming up");
             lostWarmingUp = healthy.send(messages, rate);
             // Also what the node does for those who do not read has to be compiled.
-            for (Company company : companies(deaf)) {
+            for (OtherSubscribers company : companies(deaf)) {
                 lostWarmingUp += company.round(node, healthy, messages / 4, rate);
             }
             for (int round = 1; round <= rounds; round++) {
                 lines.progress("round " + round + " of " + rounds);
-                for (Company company : companies) {
+                for (OtherSubscribers company : companies) {
                     lost += company.round(node, healthy, messages, rate);
                 }
             }
@@ -80,7 +80,7 @@ public final class SlowWorkload implements Workload {
         } finally {
             servers.stop(node);
         }
-        settings.put("cutOff", companies.stream().mapToInt(Company::cutOff).sum());
+        settings.put("cutOff", companies.stream().mapToInt(OtherSubscribers::cutOff).sum());
         companies.forEach(company -> company.report(lines, settings));
         lines.result("missed_by_healthy", once(lost), settings);
         lines.result("missed_warming_up", once(lostWarmingUp), settings);
@@ -88,11 +88,11 @@ public final class SlowWorkload implements Workload {
         lines.result("dropped_for_deaf", once(dropped), settings);
     }
 
-    private static List<Company> companies(int deaf) {
+    private static List<OtherSubscribers> companies(int deaf) {
         return List.of(
-                new Company("alone", 0, true),
-                new Company("beside_deaf", deaf, true),
-                new Company("beside_readers", deaf, false));
+                new OtherSubscribers("alone", 0, true),
+                new OtherSubscribers("beside_deaf", deaf, true),
+                new OtherSubscribers("beside_readers", deaf, false));
     }
 
     private static Series once(double value) {

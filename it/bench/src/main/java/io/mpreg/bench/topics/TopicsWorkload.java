@@ -57,18 +57,18 @@ public final class TopicsWorkload implements Workload {
             // What its classes need of the heap is not for each pattern.
             TopicIndex first = new MpregIndex();
             first.add(first.pattern("a.*.b.#"), corpus.subscriber(0));
-            List<Subject> subjects = new ArrayList<>();
-            subjects.add(new Subject(new MpregIndex(), corpus, patterns, topics));
+            List<MatcherSubject> subjects = new ArrayList<>();
+            subjects.add(new MatcherSubject(new MpregIndex(), corpus, patterns, topics));
             for (String peer : peers) {
                 Optional<TopicIndex> index = index(peer);
                 if (index.isPresent()) {
                     lines.progress("filling " + peer);
-                    subjects.add(new Subject(index.get(), corpus, patterns, topics));
+                    subjects.add(new MatcherSubject(index.get(), corpus, patterns, topics));
                 } else {
                     lines.skipped(peer, "not installed");
                 }
             }
-            for (Subject subject : subjects) {
+            for (MatcherSubject subject : subjects) {
                 lines.progress(
                         String.format(
                                 "%s finds %.3f subscribers a topic",
@@ -76,7 +76,7 @@ public final class TopicsWorkload implements Workload {
             }
             for (int round = 0; round <= rounds; round++) {
                 lines.progress(round == 0 ? "warming up" : "round " + round + " of " + rounds);
-                for (Subject subject : subjects) {
+                for (MatcherSubject subject : subjects) {
                     subject.round(millis, quick ? 50_000 : 200_000, round > 0);
                 }
             }
@@ -93,9 +93,12 @@ public final class TopicsWorkload implements Workload {
     }
 
     private static void report(
-            List<Subject> subjects, Map<String, Object> settings, double target, Lines lines) {
-        Subject mpreg = subjects.get(0);
-        for (Subject subject : subjects) {
+            List<MatcherSubject> subjects,
+            Map<String, Object> settings,
+            double target,
+            Lines lines) {
+        MatcherSubject mpreg = subjects.get(0);
+        for (MatcherSubject subject : subjects) {
             Map<String, Series> metrics = new LinkedHashMap<>();
             metrics.put("lookups_per_s", subject.perSecond);
             metrics.put("text_lookups_per_s", subject.textsPerSecond);
@@ -112,7 +115,7 @@ public final class TopicsWorkload implements Workload {
                         }
                     });
         }
-        for (Subject peer : subjects.subList(1, subjects.size())) {
+        for (MatcherSubject peer : subjects.subList(1, subjects.size())) {
             lines.ratio(
                     "lookups_per_s",
                     peer.name(),

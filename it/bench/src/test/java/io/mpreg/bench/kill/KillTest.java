@@ -15,7 +15,7 @@ class KillTest {
     @Test
     void keepsItsPromisesWhenItIsKilled(@TempDir Path folder) throws Exception {
         long seed = new Random().nextLong();
-        Trial trial = new Trial(new JvmVictim(folder.resolve("data"), 0), new Random(seed));
+        Trial trial = new Trial(new JvmTarget(folder.resolve("data"), 0), new Random(seed));
         for (int round = 0; round <= KILLS; round++) {
             Trial.Verdict verdict = trial.round();
             assertThat(verdict.recovered()).as("recovered, round %d", round).isTrue();

@@ -1,6 +1,6 @@
 package io.mpreg.bench.queue.artemis;
 
-import io.mpreg.bench.queue.Blocking;
+import io.mpreg.bench.queue.BlockingSender;
 import org.apache.activemq.artemis.api.core.ActiveMQException;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -13,7 +13,7 @@ import org.apache.activemq.artemis.api.core.client.ServerLocator;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 
 /** Sends to a queue of Artemis that nobody consumes; each send blocks until it is on the disk. */
-final class ArtemisBlocking implements Blocking {
+final class ArtemisBlocking implements BlockingSender {
 
     private static final String QUEUE = "latency";
 

@@ -1,8 +1,8 @@
 package io.mpreg.bench.queue.artemis;
 
-import io.mpreg.bench.queue.Blocking;
+import io.mpreg.bench.queue.BlockingSender;
 import io.mpreg.bench.queue.Broker;
-import io.mpreg.bench.queue.Brokers;
+import io.mpreg.bench.queue.EmbeddedBroker;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.activemq.artemis.core.config.Configuration;
@@ -14,7 +14,7 @@ import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
  * Artemis in this process: NIO journal, forced before what is not in a transaction is confirmed;
  * else its defaults.
  */
-public final class ArtemisServer implements Brokers {
+public final class ArtemisServer implements EmbeddedBroker {
 
     private ActiveMQServerImpl server;
     private String tcp;
@@ -53,7 +53,7 @@ public final class ArtemisServer implements Brokers {
     }
 
     @Override
-    public Blocking blocking(int bytes) throws Exception {
+    public BlockingSender blocking(int bytes) throws Exception {
         return new ArtemisBlocking(server, "vm://0", bytes);
     }
 

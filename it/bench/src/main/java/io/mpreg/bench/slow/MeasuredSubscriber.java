@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * A publisher at a steady rate and a subscriber that reads all of it, on two connections; how long
  * each message took from the one to the other, in the order of arrival.
  */
-final class Healthy implements AutoCloseable {
+final class MeasuredSubscriber implements AutoCloseable {
 
     static final String TOPICS = "flood.*";
 
@@ -28,7 +28,7 @@ final class Healthy implements AutoCloseable {
     private final AtomicInteger heard = new AtomicInteger();
     private volatile long[] nanos = new long[0];
 
-    Healthy(String node) {
+    MeasuredSubscriber(String node) {
         publisher = MpregClients.connect(RemoteOptions.to(node).application("publisher"));
         subscriber = MpregClients.connect(RemoteOptions.to(node).application("subscriber"));
         subscriber.topics().subscribe(TOPICS, String.class, message -> hear(message.body()));

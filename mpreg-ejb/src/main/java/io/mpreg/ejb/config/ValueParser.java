@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The text forms of configuration values. */
-final class Values {
+final class ValueParser {
 
     private static final Pattern NUMBER_AND_UNIT =
             Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)");
@@ -38,7 +38,7 @@ final class Values {
     private static final Pattern SHARE = Pattern.compile("\\d?\\.\\d+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
-    private Values() {}
+    private ValueParser() {}
 
     static String name(String text) {
         if (!NAME.matcher(text).matches()) {

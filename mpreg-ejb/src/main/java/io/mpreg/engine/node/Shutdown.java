@@ -4,13 +4,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
 /** Closes one thing after the other, whatever becomes of each. */
-final class Ending {
+final class Shutdown {
 
-    private static final Logger LOG = System.getLogger(Ending.class.getName());
+    private static final Logger LOG = System.getLogger(Shutdown.class.getName());
 
-    private Ending() {}
+    private Shutdown() {}
 
-    static void of(Iterable<? extends AutoCloseable> parts) {
+    static void closeAll(Iterable<? extends AutoCloseable> parts) {
         for (AutoCloseable part : parts) {
             try {
                 part.close();

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A server of brokers that runs in this process. */
-public interface Brokers extends AutoCloseable {
+public interface EmbeddedBroker extends AutoCloseable {
 
     /** Artemis, not started yet; empty if it cannot be had. */
-    static Optional<Brokers> artemis(Path root) throws Exception {
+    static Optional<EmbeddedBroker> artemis(Path root) throws Exception {
         String adapters = "io.mpreg.bench.queue.artemis";
         Optional<ClassLoader> loader = new PeerLibrary(root, "artemis").load(adapters);
         if (loader.isEmpty()) {
@@ -18,7 +18,7 @@ public interface Brokers extends AutoCloseable {
         // Artemis finds its parts by the context class loader of the thread that starts it.
         Thread.currentThread().setContextClassLoader(loader.get());
         Class<?> type = loader.get().loadClass(adapters + ".ArtemisServer");
-        return Optional.of((Brokers) type.getConstructor().newInstance());
+        return Optional.of((EmbeddedBroker) type.getConstructor().newInstance());
     }
 
     /**
@@ -39,7 +39,7 @@ public interface Brokers extends AutoCloseable {
     Broker overTcp(int bytes, AtomicLong acknowledged) throws Exception;
 
     /** Sends without a network, one message at a time. */
-    Blocking blocking(int bytes) throws Exception;
+    BlockingSender blocking(int bytes) throws Exception;
 
     @Override
     void close() throws Exception;

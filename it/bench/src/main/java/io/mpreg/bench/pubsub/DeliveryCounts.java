@@ -3,7 +3,7 @@ package io.mpreg.bench.pubsub;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Counts of several receivers, each of which counts on one thread at a time. */
-final class Tally {
+final class DeliveryCounts {
 
     /** Counters so far apart that their receivers do not slow one another. */
     private static final int APART = 16;
@@ -11,7 +11,7 @@ final class Tally {
     private final AtomicLongArray counts;
     private final int receivers;
 
-    Tally(int receivers) {
+    DeliveryCounts(int receivers) {
         this.receivers = receivers;
         this.counts = new AtomicLongArray(receivers * APART);
     }

@@ -1,7 +1,7 @@
 package io.mpreg.bench.queue;
 
 /** Sends messages one at a time. */
-public interface Blocking extends AutoCloseable {
+public interface BlockingSender extends AutoCloseable {
 
     /** Sends one, and returns when it is as safe as the receiver makes it. */
     void send() throws Exception;

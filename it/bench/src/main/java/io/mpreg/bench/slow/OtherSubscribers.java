@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p><b>Threads.</b> Belongs to the thread that measures.
  */
-final class Company {
+final class OtherSubscribers {
 
     private static final double MIB = 1 << 20;
     private static final double HIGH = 0.99;
@@ -35,18 +35,21 @@ final class Company {
      * @param count how many there are
      * @param deaf whether they read nothing
      */
-    Company(String name, int count, boolean deaf) {
+    OtherSubscribers(String name, int count, boolean deaf) {
         this.name = name;
         this.count = count;
         this.deaf = deaf;
     }
 
     /** Measures one round; returns how many messages did not come. */
-    int round(RunningNode node, Healthy healthy, int messages, int rate) throws Exception {
+    int round(RunningNode node, MeasuredSubscriber healthy, int messages, int rate)
+            throws Exception {
         HttpClient http = HttpClient.newHttpClient();
         List<RawSubscriber> others = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            others.add(new RawSubscriber(http, node.spec().webSocket(), Healthy.TOPICS, deaf));
+            others.add(
+                    new RawSubscriber(
+                            http, node.spec().webSocket(), MeasuredSubscriber.TOPICS, deaf));
         }
         Thread returning = new Thread(() -> keepComing(others), name);
         returning.start();
@@ -62,7 +65,7 @@ final class Company {
         }
     }
 
-    private int measure(Diagnostics process, Healthy healthy, int messages, int rate)
+    private int measure(Diagnostics process, MeasuredSubscriber healthy, int messages, int rate)
             throws Exception {
         long busy = process.processorNanos();
         double paused = process.pausedMillis();

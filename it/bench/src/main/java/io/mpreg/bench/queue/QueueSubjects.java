@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Starts what is to be compared, and ends it in the opposite order. */
-final class Line implements AutoCloseable {
+final class QueueSubjects implements AutoCloseable {
 
     private static final int PORT = 9480;
     private static final int ARTEMIS_PORT = 9490;
@@ -39,9 +39,10 @@ final class Line implements AutoCloseable {
     private final int inFlight;
     private final Path folder;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private final List<Contender> contenders = new ArrayList<>();
+    private final List<QueueSubject> contenders = new ArrayList<>();
 
-    Line(Path root, Options options, Lines lines, int bytes, int inFlight) throws Exception {
+    QueueSubjects(Path root, Options options, Lines lines, int bytes, int inFlight)
+            throws Exception {
         this.root = root;
         this.servers = new Servers(root);
         this.options = options;
@@ -51,7 +52,7 @@ final class Line implements AutoCloseable {
         this.folder = servers.fresh("queue");
     }
 
-    List<Contender> contenders() {
+    List<QueueSubject> contenders() {
         return contenders;
     }
 
@@ -60,8 +61,8 @@ final class Line implements AutoCloseable {
         EngineNode node = new EngineNode(folder.resolve("node"));
         open.push(node);
         add(
-                Contender.MPREG,
-                Contender.IN_VM,
+                QueueSubject.MPREG,
+                QueueSubject.IN_VM,
                 FORCED,
                 acknowledged ->
                         new MpregBroker(
@@ -90,8 +91,8 @@ final class Line implements AutoCloseable {
         RemoteMpregClient sender = connect(node, "sender");
         RemoteMpregClient receiver = connect(node, "receiver");
         add(
-                Contender.MPREG,
-                Contender.SOCKET,
+                QueueSubject.MPREG,
+                QueueSubject.SOCKET,
                 FORCED,
                 acknowledged ->
                         new MpregBroker(sender.queues(), receiver.queues(), bytes, acknowledged));
@@ -107,22 +108,22 @@ final class Line implements AutoCloseable {
 
     /** Artemis in this process, used without a network, over TCP, or both ways. */
     void artemis(boolean inVm, boolean socket) throws Exception {
-        Optional<Brokers> found = Brokers.artemis(root);
+        Optional<EmbeddedBroker> found = EmbeddedBroker.artemis(root);
         if (found.isEmpty()) {
             lines.skipped("artemis", "not installed");
             return;
         }
         lines.progress("starting artemis");
-        Brokers artemis = found.get();
+        EmbeddedBroker artemis = found.get();
         artemis.start(
                 folder.resolve("artemis"), Servers.freePort(ARTEMIS_PORT), RawForce.nanos(folder));
         open.push(artemis);
         String guarantee = FORCED + "; NIO journal";
         if (inVm) {
-            add("artemis", Contender.IN_VM, guarantee, n -> artemis.inProcess(bytes, n));
+            add("artemis", QueueSubject.IN_VM, guarantee, n -> artemis.inProcess(bytes, n));
         }
         if (socket) {
-            add("artemis", Contender.SOCKET, guarantee, n -> artemis.overTcp(bytes, n));
+            add("artemis", QueueSubject.SOCKET, guarantee, n -> artemis.overTcp(bytes, n));
         }
     }
 
@@ -147,7 +148,7 @@ final class Line implements AutoCloseable {
             return;
         }
         open.push(server);
-        add(name, Contender.SOCKET, guarantee, n -> new JetStreamBroker(server.url(), bytes, n));
+        add(name, QueueSubject.SOCKET, guarantee, n -> new JetStreamBroker(server.url(), bytes, n));
     }
 
     /** RabbitMQ with a quorum queue. */
@@ -168,7 +169,7 @@ final class Line implements AutoCloseable {
         RabbitQueues rabbit = client.get();
         add(
                 "rabbitmq",
-                Contender.SOCKET,
+                QueueSubject.SOCKET,
                 FORCED + "; quorum queue of one node",
                 n -> rabbit.quorumQueue(server.port(), bytes, n));
     }
@@ -178,8 +179,8 @@ final class Line implements AutoCloseable {
             AtomicLong acknowledged = new AtomicLong();
             Broker broker = making.with(acknowledged);
             open.push(broker);
-            Stream stream = new Stream(broker, acknowledged, inFlight);
-            contenders.add(new Contender(name, way, guarantee, stream, new Series()));
+            SendLoop stream = new SendLoop(broker, acknowledged, inFlight);
+            contenders.add(new QueueSubject(name, way, guarantee, stream, new Series()));
         } catch (Exception e) {
             throw new IllegalStateException("cannot use " + name, e);
         }

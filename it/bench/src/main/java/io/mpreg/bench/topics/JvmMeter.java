@@ -4,11 +4,11 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
 /** What the JVM says about its heap, and the calling thread's time and garbage. */
-public final class Gauge {
+public final class JvmMeter {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private Gauge() {}
+    private JvmMeter() {}
 
     /**
      * Nanoseconds that the calling thread has run for: unlike the clock on the wall, these do not

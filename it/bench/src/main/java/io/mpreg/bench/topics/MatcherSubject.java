@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** One matcher under measurement, filled with the patterns of a corpus. */
-final class Subject {
+final class MatcherSubject {
 
     private static final int BATCH = 1000;
 
@@ -23,14 +23,14 @@ final class Subject {
     final Series garbage = new Series();
     final Series bytesPerPattern = new Series();
 
-    Subject(TopicIndex index, Corpus corpus, List<String> patterns, List<String> topics)
+    MatcherSubject(TopicIndex index, Corpus corpus, List<String> patterns, List<String> topics)
             throws Throwable {
         this.index = index;
-        long before = Gauge.live();
+        long before = JvmMeter.live();
         for (int i = 0; i < patterns.size(); i++) {
             index.add(index.pattern(patterns.get(i)), corpus.subscriber(i));
         }
-        bytesPerPattern.add((Gauge.live() - before) / (double) patterns.size());
+        bytesPerPattern.add((JvmMeter.live() - before) / (double) patterns.size());
         this.topics = topics.stream().map(index::topic).toArray();
         this.texts = topics.toArray(String[]::new);
     }
@@ -50,18 +50,18 @@ final class Subject {
 
     /** Looks topics up for some time, then as texts, then some more with a clock at each. */
     void round(long millis, int timed, boolean counts) throws Throwable {
-        long garbageBefore = Gauge.allocated();
+        long garbageBefore = JvmMeter.allocated();
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long lookups = 0;
-        long ranBefore = Gauge.ran();
+        long ranBefore = JvmMeter.ran();
         do {
             for (int i = 0; i < BATCH; i++) {
                 matches += index.match(next());
             }
             lookups += BATCH;
         } while (System.nanoTime() < end);
-        long ran = Gauge.ran() - ranBefore;
-        double allocated = Gauge.allocated() - garbageBefore;
+        long ran = JvmMeter.ran() - ranBefore;
+        double allocated = JvmMeter.allocated() - garbageBefore;
         double texts = texts(millis);
         Histogram times = new Histogram(TimeUnit.SECONDS.toNanos(10), 3);
         for (int i = 0; i < timed; i++) {
@@ -82,7 +82,7 @@ final class Subject {
     private double texts(long millis) throws Throwable {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long lookups = 0;
-        long ranBefore = Gauge.ran();
+        long ranBefore = JvmMeter.ran();
         do {
             for (int i = 0; i < BATCH; i++) {
                 at = at + 1 == texts.length ? 0 : at + 1;
@@ -90,7 +90,7 @@ final class Subject {
             }
             lookups += BATCH;
         } while (System.nanoTime() < end);
-        return lookups * 1e9 / (Gauge.ran() - ranBefore);
+        return lookups * 1e9 / (JvmMeter.ran() - ranBefore);
     }
 
     private Object next() {

@@ -14,7 +14,7 @@ import java.util.function.Function;
  *
  * <p><b>Not</b> safe for use by several threads.
  */
-final class Keys {
+final class ConfigReader {
 
     private final Function<String, Optional<String>> source;
     private final Set<String> read = new LinkedHashSet<>();
@@ -24,7 +24,7 @@ final class Keys {
     /**
      * @param source the value of a key, if it is set
      */
-    Keys(Function<String, Optional<String>> source) {
+    ConfigReader(Function<String, Optional<String>> source) {
         this.source = source;
     }
 
@@ -63,7 +63,7 @@ final class Keys {
     }
 
     boolean flag(String key, boolean otherwise) {
-        return convert(key, otherwise, "true or false", Values::flag);
+        return convert(key, otherwise, "true or false", ValueParser::flag);
     }
 
     /**
@@ -85,11 +85,11 @@ final class Keys {
                 key,
                 otherwise,
                 "a whole number from " + least + " to " + most,
-                text -> (int) Values.within(Long.parseLong(text), least, most));
+                text -> (int) ValueParser.within(Long.parseLong(text), least, most));
     }
 
     double fraction(String key, double otherwise) {
-        return convert(key, otherwise, "a number from 0 to 1", text -> Values.fraction(text));
+        return convert(key, otherwise, "a number from 0 to 1", text -> ValueParser.fraction(text));
     }
 
     Duration duration(String key, Duration otherwise, Duration least, Duration most) {
@@ -98,11 +98,11 @@ final class Keys {
                 otherwise,
                 (least.isZero() ? "0 or " : "")
                         + "a duration from "
-                        + Values.text(least.isZero() ? Duration.ofMillis(1) : least)
+                        + ValueParser.text(least.isZero() ? Duration.ofMillis(1) : least)
                         + " to "
-                        + Values.text(most)
+                        + ValueParser.text(most)
                         + ", such as 500ms, 30s or PT1M",
-                text -> Values.within(Values.duration(text), least, most));
+                text -> ValueParser.within(ValueParser.duration(text), least, most));
     }
 
     long size(String key, long otherwise, long least, long most) {
@@ -110,7 +110,7 @@ final class Keys {
                 key,
                 otherwise,
                 "a size from " + least + " to " + most + " bytes, such as 64KiB or 1MiB",
-                text -> Values.within(Values.size(text), least, most));
+                text -> ValueParser.within(ValueParser.size(text), least, most));
     }
 
     /** A size, or a share of a whole in percent, from 1 MiB to nine tenths of the whole. */
@@ -125,7 +125,7 @@ final class Keys {
                         + " to "
                         + most
                         + " bytes or a share of the heap, such as 200MiB or 40%",
-                text -> Values.within(Values.share(text, whole), least, most));
+                text -> ValueParser.within(ValueParser.share(text, whole), least, most));
     }
 
     <E extends Enum<E>> E choice(String key, E otherwise) {
@@ -134,18 +134,21 @@ final class Keys {
                 key,
                 otherwise,
                 "one of " + List.of(type.getEnumConstants()),
-                text -> Values.constant(type, text));
+                text -> ValueParser.constant(type, text));
     }
 
     /** Words parted by commas; {@code none} for none. */
     Set<String> words(String key, Set<String> otherwise) {
-        return convert(key, otherwise, "words parted by commas", Values::words);
+        return convert(key, otherwise, "words parted by commas", ValueParser::words);
     }
 
     /** A name of a node or a cluster. */
     String name(String key, String otherwise) {
         return convert(
-                key, otherwise, "1 to 64 letters, digits, '_' and '-'", text -> Values.name(text));
+                key,
+                otherwise,
+                "1 to 64 letters, digits, '_' and '-'",
+                text -> ValueParser.name(text));
     }
 
     /** Any number of constants parted by commas; {@code none} for none of them. */
@@ -154,7 +157,7 @@ final class Keys {
                 key,
                 otherwise,
                 "none, or some of " + List.of(type.getEnumConstants()) + " parted by commas",
-                text -> Values.constants(type, text));
+                text -> ValueParser.constants(type, text));
     }
 
     /** Rules in a text form of their own. */

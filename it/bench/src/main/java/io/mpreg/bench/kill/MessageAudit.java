@@ -3,7 +3,7 @@ package io.mpreg.bench.kill;
 import java.util.BitSet;
 
 /** What was promised over all lives of a node, and what came of it in the present one. */
-final class Books implements Witness {
+final class MessageAudit implements MessageObserver {
 
     private final BitSet sent = new BitSet();
     private final BitSet confirmed = new BitSet();

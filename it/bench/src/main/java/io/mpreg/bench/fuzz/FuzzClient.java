@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Sends wrong frames over one connection after the other until all are sent. */
-final class Attacker implements Runnable {
+final class FuzzClient implements Runnable {
 
     /** How many frames go out in one write. */
     private static final int BURST = 64;
@@ -42,7 +42,7 @@ final class Attacker implements Runnable {
      * @param left how many frames all attackers have yet to send
      * @param closes how many connections ended with each code
      */
-    Attacker(
+    FuzzClient(
             int port,
             boolean binary,
             boolean harmless,

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Several attackers at once, beside a client that goes on with its work. */
-final class Raid {
+final class FuzzRun {
 
     private final int port;
     private final int connections;
@@ -18,7 +18,7 @@ final class Raid {
     /**
      * @param connections how many attackers there are
      */
-    Raid(int port, int connections, Bystander bystander) {
+    FuzzRun(int port, int connections, Bystander bystander) {
         this.port = port;
         this.connections = connections;
         this.bystander = bystander;
@@ -30,22 +30,22 @@ final class Raid {
      * @param sent how many frames were sent
      * @param closes how many connections ended with each code
      */
-    record Toll(long sent, Map<Integer, AtomicInteger> closes) {}
+    record Result(long sent, Map<Integer, AtomicInteger> closes) {}
 
     /**
      * Sends frames until there are so many, or the time is over.
      *
      * @param harmless whether all of them are valid
      */
-    Toll run(long frames, boolean harmless, long seed, long limitSeconds)
+    Result run(long frames, boolean harmless, long seed, long limitSeconds)
             throws InterruptedException {
         AtomicLong left = new AtomicLong(frames);
         AtomicLong sent = new AtomicLong();
         Map<Integer, AtomicInteger> closes = new ConcurrentSkipListMap<>();
         List<Thread> attackers = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            Attacker attacker =
-                    new Attacker(port, i % 2 == 1, harmless, seed * 1000 + i, left, sent, closes);
+            FuzzClient attacker =
+                    new FuzzClient(port, i % 2 == 1, harmless, seed * 1000 + i, left, sent, closes);
             Thread thread = new Thread(attacker, "fuzz-" + i);
             thread.setDaemon(true);
             thread.start();
@@ -58,6 +58,6 @@ final class Raid {
             }
             bystander.round();
         }
-        return new Toll(sent.get(), closes);
+        return new Result(sent.get(), closes);
     }
 }

@@ -1,7 +1,7 @@
 package io.mpreg.bench.cache;
 
 /** A cache that is measured. Each has a loop of its own, so that none slows another's down. */
-interface Subject extends AutoCloseable {
+interface CacheSubject extends AutoCloseable {
 
     /**
      * Carries out operations from one position to another; returns how many reads found something.

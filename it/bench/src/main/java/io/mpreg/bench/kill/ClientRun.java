@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * What a client does between two kills: takes what the node has kept, then sends and acknowledges
  * as fast as it can. Some messages stay unacknowledged, so that there is something to keep.
  */
-final class Life {
+final class ClientRun {
 
     private static final String QUEUE = "kept";
     private static final int BYTES = 1024;
@@ -30,7 +30,7 @@ final class Life {
     private static final long RECOVERY_S = 60;
 
     private final QueueClient queues;
-    private final Witness witness;
+    private final MessageObserver witness;
     private final int first;
     private final Random random;
     private final Set<Integer> seen = ConcurrentHashMap.newKeySet();
@@ -40,7 +40,7 @@ final class Life {
     /**
      * @param first the number of the first message that is sent; all before it are of former lives
      */
-    Life(QueueClient queues, Witness witness, int first, long seed) {
+    ClientRun(QueueClient queues, MessageObserver witness, int first, long seed) {
         this.queues = queues;
         this.witness = witness;
         this.first = first;

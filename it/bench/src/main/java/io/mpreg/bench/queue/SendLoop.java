@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
  * Sends as fast as confirmations come, and keeps the consumer so close behind that no broker has to
  * push messages out of its memory.
  */
-final class Stream {
+final class SendLoop {
 
     private static final int MOST_BEHIND = 8_000;
     private static final int LOOK_EVERY = 64;
@@ -24,7 +24,7 @@ final class Stream {
      * @param acknowledged counts what the consumer of the broker acknowledges
      * @param inFlight how many messages may be unconfirmed
      */
-    Stream(Broker broker, AtomicLong acknowledged, int inFlight) {
+    SendLoop(Broker broker, AtomicLong acknowledged, int inFlight) {
         this.broker = broker;
         this.acknowledged = acknowledged;
         this.window = new Window(inFlight);

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Those who take part in a measurement, each with a provider that answers and a caller. */
-final class Lineup implements AutoCloseable {
+final class CallSubjects implements AutoCloseable {
 
     private static final String FUNCTION = "bench.echo";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -30,19 +30,19 @@ final class Lineup implements AutoCloseable {
     private final Options options;
     private final Lines lines;
     private final int bytes;
-    private final List<Subject> subjects = new ArrayList<>();
+    private final List<CallSubject> subjects = new ArrayList<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /**
      * @param bytes the length of an argument and a result
      */
-    Lineup(Options options, Lines lines, int bytes) {
+    CallSubjects(Options options, Lines lines, int bytes) {
         this.options = options;
         this.lines = lines;
         this.bytes = bytes;
     }
 
-    List<Subject> subjects() {
+    List<CallSubject> subjects() {
         return List.copyOf(subjects);
     }
 
@@ -54,7 +54,8 @@ final class Lineup implements AutoCloseable {
         provider.rpc()
                 .register(
                         FunctionSpec.named(FUNCTION).concurrency(1000), call -> call.args().get(0));
-        subjects.add(new Subject("mpreg", Map.of(), () -> caller.rpc().callAsync(FUNCTION, text)));
+        subjects.add(
+                new CallSubject("mpreg", Map.of(), () -> caller.rpc().callAsync(FUNCTION, text)));
     }
 
     private RemoteMpregClient connect(String url, String application) {
@@ -81,7 +82,7 @@ final class Lineup implements AutoCloseable {
         answering.flush(PATIENCE);
         byte[] raw = "x".repeat(bytes).getBytes(StandardCharsets.US_ASCII);
         subjects.add(
-                new Subject(
+                new CallSubject(
                         "nats",
                         Map.of("client", "jnats, request/reply"),
                         () -> asking.request(FUNCTION, raw)));
@@ -94,7 +95,7 @@ final class Lineup implements AutoCloseable {
             CallPeer vertx = found.orElseThrow();
             vertx.start(bytes);
             open.push(vertx);
-            subjects.add(new Subject("vertx", vertx.settings(), vertx::call));
+            subjects.add(new CallSubject("vertx", vertx.settings(), vertx::call));
         }
     }
 
@@ -110,7 +111,7 @@ final class Lineup implements AutoCloseable {
             CallPeer rabbit = found.orElseThrow();
             rabbit.start(bytes);
             open.push(rabbit);
-            subjects.add(new Subject("rabbitmq", rabbit.settings(), rabbit::call));
+            subjects.add(new CallSubject("rabbitmq", rabbit.settings(), rabbit::call));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A queue that is as deep afterwards as before: for each message that comes, the oldest goes. */
-final class EvenBroker implements Broker {
+final class ConstantDepthBroker implements Broker {
 
     private static final int PREFETCH = 1024;
 
@@ -21,7 +21,7 @@ final class EvenBroker implements Broker {
     private final Consumer consumer;
     private volatile boolean closed;
 
-    EvenBroker(QueueClient queues, String queue, int bytes) {
+    ConstantDepthBroker(QueueClient queues, String queue, int bytes) {
         this.queues = queues;
         this.queue = queue;
         this.message = MpregBroker.message(bytes);

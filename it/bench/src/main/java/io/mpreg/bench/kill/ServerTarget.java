@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** An application server; its client is in this process. */
-final class ServerVictim implements Victim {
+final class ServerTarget implements KillTarget {
 
     private static final int PORT = 9580;
     private static final int WORK_MS = 1_500;
@@ -24,14 +24,14 @@ final class ServerVictim implements Victim {
     private final Product product;
     private final Path data;
 
-    ServerVictim(Servers servers, Product product, Path data) {
+    ServerTarget(Servers servers, Product product, Path data) {
         this.servers = servers;
         this.product = product;
         this.data = data;
     }
 
     @Override
-    public void live(Books books, Random random) throws Exception {
+    public void live(MessageAudit books, Random random) throws Exception {
         RunningNode node =
                 servers.start(
                         new NodeSpec(
@@ -46,7 +46,7 @@ final class ServerVictim implements Victim {
         try (RemoteMpregClient client =
                 MpregClients.connect(
                         RemoteOptions.to(node.spec().webSocket()).application("bench"))) {
-            Life life = new Life(client.queues(), books, books.next(), random.nextLong());
+            ClientRun life = new ClientRun(client.queues(), books, books.next(), random.nextLong());
             life.recover();
             Thread sender = new Thread(() -> work(life), "sender");
             sender.start();
@@ -59,7 +59,7 @@ final class ServerVictim implements Victim {
         }
     }
 
-    private static void work(Life life) {
+    private static void work(ClientRun life) {
         try {
             life.work();
         } catch (InterruptedException e) {

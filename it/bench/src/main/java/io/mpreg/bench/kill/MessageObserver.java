@@ -5,7 +5,7 @@ package io.mpreg.bench.kill;
  *
  * <p><b>Threads.</b> Called by any number of threads.
  */
-interface Witness {
+interface MessageObserver {
 
     /** The node is there again with all that it kept, and this is said after the last of it. */
     void recovered();

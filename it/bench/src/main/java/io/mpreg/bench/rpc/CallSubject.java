@@ -12,14 +12,14 @@ import java.util.Map;
  * @param latency the median time of a call by one caller, in microseconds, per round
  * @param throughput calls a second by many callers, per round
  */
-record Subject(
+record CallSubject(
         String name,
         Callers.Callee callee,
         Map<String, Object> settings,
         Series latency,
         Series throughput) {
 
-    Subject(String name, Map<String, Object> settings, Callers.Callee callee) {
+    CallSubject(String name, Map<String, Object> settings, Callers.Callee callee) {
         this(name, callee, settings, new Series(), new Series());
     }
 }

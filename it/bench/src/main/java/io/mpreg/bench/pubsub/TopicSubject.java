@@ -11,4 +11,4 @@ import java.util.Map;
  * @param settings how it is set, beyond what is the same for all
  * @param rates deliveries a second, a rate a round
  */
-record Contender(String name, Flow flow, Map<String, Object> settings, Series rates) {}
+record TopicSubject(String name, Flow flow, Map<String, Object> settings, Series rates) {}

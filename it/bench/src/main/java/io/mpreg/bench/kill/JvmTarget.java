@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** A plain JVM. Now and then it is killed while it is starting. */
-final class JvmVictim implements Victim {
+final class JvmTarget implements KillTarget {
 
     private static final int EARLY_MS = 1_500;
     private static final int WORK_MS = 800;
@@ -22,13 +22,13 @@ final class JvmVictim implements Victim {
     /**
      * @param earlyPercent how often it is killed while it is starting
      */
-    JvmVictim(Path data, int earlyPercent) {
+    JvmTarget(Path data, int earlyPercent) {
         this.data = data;
         this.earlyPercent = earlyPercent;
     }
 
     @Override
-    public void live(Books books, Random random) throws Exception {
+    public void live(MessageAudit books, Random random) throws Exception {
         Path said = data.resolveSibling("said.txt");
         Path errors = data.resolveSibling("errors.txt");
         Process process =
@@ -81,7 +81,7 @@ final class JvmVictim implements Victim {
             this.in = in;
         }
 
-        void read(Books books) throws IOException {
+        void read(MessageAudit books) throws IOException {
             for (int c = in.read(); c >= 0; c = in.read()) {
                 if (c == '\n') {
                     understand(part.toString(), books);
@@ -93,7 +93,7 @@ final class JvmVictim implements Victim {
         }
     }
 
-    private static void understand(String line, Books books) {
+    private static void understand(String line, MessageAudit books) {
         if (line.equals("R")) {
             books.recovered();
             return;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Those who take part in a measurement, each with a publisher and subscribers that are ready. */
-final class Lineup implements AutoCloseable {
+final class TopicSubjects implements AutoCloseable {
 
     private static final int ARTEMIS_PORT = 15_618;
 
@@ -26,7 +26,7 @@ final class Lineup implements AutoCloseable {
     private final int bytes;
     private final int connections;
     private final int each;
-    private final List<Contender> contenders = new ArrayList<>();
+    private final List<TopicSubject> contenders = new ArrayList<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /**
@@ -34,7 +34,7 @@ final class Lineup implements AutoCloseable {
      * @param connections how many connections subscribe
      * @param each how many subscriptions each has
      */
-    Lineup(Options options, Lines lines, int bytes, int connections, int each) {
+    TopicSubjects(Options options, Lines lines, int bytes, int connections, int each) {
         this.options = options;
         this.lines = lines;
         this.bytes = bytes;
@@ -42,7 +42,7 @@ final class Lineup implements AutoCloseable {
         this.each = each;
     }
 
-    List<Contender> contenders() {
+    List<TopicSubject> contenders() {
         return List.copyOf(contenders);
     }
 
@@ -127,12 +127,12 @@ final class Lineup implements AutoCloseable {
     }
 
     private void add(String name, Map<String, Object> settings, Making making) throws Exception {
-        Tally tally = new Tally(connections * each);
+        DeliveryCounts tally = new DeliveryCounts(connections * each);
         Carrier carrier = making.with(tally);
         open.push(carrier);
         int window = options.number("window", 2048);
         contenders.add(
-                new Contender(name, new Flow(carrier, tally, window), settings, new Series()));
+                new TopicSubject(name, new Flow(carrier, tally, window), settings, new Series()));
     }
 
     @Override
@@ -144,6 +144,6 @@ final class Lineup implements AutoCloseable {
 
     /** Makes a carrier that tells a tally what comes. */
     private interface Making {
-        Carrier with(Tally tally) throws Exception;
+        Carrier with(DeliveryCounts tally) throws Exception;
     }
 }

@@ -11,37 +11,37 @@ import java.util.List;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class Departure {
+final class ApplicationCleanup {
 
     /**
      * When it lets go, from the departure on: what was on its way then may reach the application
      * once more, and be remembered.
      */
-    private static final List<Duration> TIMES =
+    private static final List<Duration> DELAYS =
             List.of(Duration.ofMillis(50), Duration.ofSeconds(1), Duration.ofSeconds(10));
 
     private final UnifiedRouter router;
     private final Timers timers;
-    private volatile Runnable surroundings = () -> {};
+    private volatile Runnable hook = () -> {};
 
-    Departure(UnifiedRouter router, Timers timers) {
+    ApplicationCleanup(UnifiedRouter router, Timers timers) {
         this.router = router;
         this.timers = timers;
     }
 
     /** What the surroundings of the node do when an application has gone. */
-    void surroundings(Runnable action) {
-        surroundings = action;
+    void hook(Runnable action) {
+        hook = action;
     }
 
     /** An application has gone. */
     void begin() {
-        letGo();
-        TIMES.forEach(time -> timers.schedule(time, this::letGo));
+        release();
+        DELAYS.forEach(time -> timers.schedule(time, this::release));
     }
 
-    private void letGo() {
-        surroundings.run();
+    private void release() {
+        hook.run();
         router.letGo();
     }
 }

@@ -11,7 +11,7 @@ import io.mpreg.bench.report.Series;
  * @param stream what drives it
  * @param rates messages a second, a round each
  */
-record Contender(String name, String way, String guarantee, Stream stream, Series rates) {
+record QueueSubject(String name, String way, String guarantee, SendLoop stream, Series rates) {
 
     static final String IN_VM = "in-vm";
     static final String SOCKET = "socket";
