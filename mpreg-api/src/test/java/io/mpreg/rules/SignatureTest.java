@@ -1,0 +1,46 @@
+package io.mpreg.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Programs written against the released API still compile and link. */
+class SignatureTest {
+
+    private final List<String> released;
+    private final Set<String> current;
+
+    SignatureTest() throws Exception {
+        released = Files.readAllLines(Path.of("src/test/resources/mpreg-api-68b200c.sig"));
+        current = Signatures.of(Path.of("target/classes"));
+    }
+
+    @Test
+    void everyReleasedSignatureIsStillThere() {
+        assertThat(released).hasSizeGreaterThan(1000);
+        assertThat(
+                        released.stream()
+                                .filter(
+                                        line ->
+                                                !line.contains(Signatures.REQUIRES)
+                                                        && !current.contains(line)))
+                .isEmpty();
+    }
+
+    @Test
+    void noReleasedTypeHasANewMethodWithoutADefault() {
+        assertThat(
+                        current.stream()
+                                .filter(line -> line.contains(Signatures.REQUIRES))
+                                .filter(
+                                        line ->
+                                                released.contains(
+                                                        line.split(" ")[0] + " is extensible"))
+                                .filter(line -> !released.contains(line)))
+                .isEmpty();
+    }
+}

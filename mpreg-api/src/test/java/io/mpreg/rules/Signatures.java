@@ -1,0 +1,142 @@
+package io.mpreg.rules;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The signatures of the public API as text, one line for each fact that a program can rely on. */
+final class Signatures {
+
+    /** Marks a method that an implementation, or a use of an annotation, has to provide. */
+    static final String REQUIRES = " requires ";
+
+    private static final String API =
+            "io\\.mpreg\\.(api\\.(?!cdi\\.[a-z])([a-z]+\\.)*|client\\.)[A-Z][\\w$]*";
+
+    private Signatures() {}
+
+    /** Prints the signature file of a folder of classes, which must be on the class path. */
+    public static void main(String[] args) throws Exception {
+        of(Path.of(args[0])).forEach(System.out::println);
+    }
+
+    static SortedSet<String> of(Path classes) throws IOException, ReflectiveOperationException {
+        SortedSet<String> lines = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(classes)) {
+            for (Path file : files.toList()) {
+                String name =
+                        classes.relativize(file)
+                                .toString()
+                                .replace(File.separatorChar, '.')
+                                .replaceFirst("\\.class$", "");
+                if (name.matches(API) && isExported(Class.forName(name))) {
+                    facts(Class.forName(name)).forEach(fact -> lines.add(name + fact));
+                }
+            }
+        }
+        return lines;
+    }
+
+    private static boolean isExported(Class<?> type) {
+        return type == null
+                || (isVisible(type.getModifiers()) && isExported(type.getEnclosingClass()));
+    }
+
+    private static boolean isVisible(int modifiers) {
+        return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    }
+
+    private static SortedSet<String> facts(Class<?> type) throws IllegalAccessException {
+        SortedSet<String> facts = new TreeSet<>();
+        facts.add(
+                " is "
+                        + (type.isEnum()
+                                ? "enum"
+                                : type.toGenericString()
+                                        .replace(" " + type.getName(), "")
+                                        .replaceAll("(non-)?sealed ", "")));
+        if (!type.isSealed() && !Modifier.isFinal(type.getModifiers())) {
+            facts.add(" is extensible");
+        }
+        Stream.concat(
+                        Stream.ofNullable(type.getGenericSuperclass()),
+                        Stream.of(type.getGenericInterfaces()))
+                .forEach(parent -> facts.add(" extends " + parent.getTypeName()));
+        if (type.isAnnotation()) {
+            for (Annotation annotation : type.getAnnotations()) {
+                facts.add(" has " + annotation.toString().replace('$', '.'));
+            }
+        }
+        for (Field field : type.getDeclaredFields()) {
+            if (isVisible(field.getModifiers())) {
+                facts.add(" field " + describe(field));
+            }
+        }
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            if (isVisible(constructor.getModifiers())) {
+                facts.add(" constructor " + describe(constructor));
+            }
+        }
+        for (Method method : type.getDeclaredMethods()) {
+            if (isVisible(method.getModifiers()) && !method.isSynthetic()) {
+                Object preset = method.getDefaultValue();
+                facts.add(
+                        " method "
+                                + method.getName()
+                                + describe(method)
+                                + " "
+                                + method.getGenericReturnType().getTypeName()
+                                + (preset == null
+                                        ? ""
+                                        : " default "
+                                                + Arrays.deepToString(new Object[] {preset})));
+                if (Modifier.isAbstract(method.getModifiers())
+                        && preset == null
+                        && !type.isSealed()) {
+                    facts.add(REQUIRES + method.getName() + names(method.getParameterTypes()));
+                }
+            }
+        }
+        return facts;
+    }
+
+    private static String describe(Field field) throws IllegalAccessException {
+        boolean constant =
+                Modifier.isStatic(field.getModifiers())
+                        && (field.getType().isPrimitive() || field.getType() == String.class);
+        return field.getName()
+                + " "
+                + Modifier.toString(field.getModifiers())
+                + " "
+                + field.getGenericType().getTypeName()
+                + (constant ? " = " + field.get(null) : "");
+    }
+
+    private static String describe(Executable member) {
+        Type[] thrown = member.getGenericExceptionTypes();
+        return names(member.getGenericParameterTypes())
+                + (member.isVarArgs() ? " varargs" : "")
+                + (thrown.length == 0 ? "" : " throws " + names(thrown))
+                + " "
+                + Modifier.toString(
+                        member.getModifiers()
+                                & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.STATIC));
+    }
+
+    private static String names(Type[] types) {
+        return Stream.of(types).map(Type::getTypeName).collect(Collectors.joining(", ", "(", ")"));
+    }
+}
