@@ -39,6 +39,20 @@ public record NodeConfiguration(
     /** Keys of applications, which are no business of the node. */
     private static final String CLIENT_PREFIX = "mpreg.client.";
 
+    /**
+     * Keys that only matter between nodes. They are valid, and a notice names each one that is set.
+     */
+    private static final List<String> CLUSTER_KEYS =
+            List.of(
+                    "mpreg.router.federation-timeout",
+                    "mpreg.router.max-hops",
+                    "mpreg.cache.resolver",
+                    "mpreg.cache.max-tombstones",
+                    "mpreg.cache.tombstone-time",
+                    "mpreg.cache.check-timeout",
+                    "mpreg.monitor.level.federation",
+                    "mpreg.monitor.sampling.federation");
+
     public NodeConfiguration {
         keys = Set.copyOf(keys);
         notices = List.copyOf(notices);
@@ -69,8 +83,8 @@ public record NodeConfiguration(
         QueueKeys queues = new QueueKeys(keys);
         TransportKeys transport = new TransportKeys(keys);
         WorkerSettings workers = own.workers();
-        GateSettings gate = transport.gate();
         SocketSettings socket = transport.socket();
+        GateSettings gate = transport.gate(socket);
         TicketSettings tickets = transport.tickets();
         PubSubSettings pubSub = systems.pubSub();
         NodeSettings node =
@@ -87,6 +101,8 @@ public record NodeConfiguration(
                         systems.cache(),
                         systems.monitor(),
                         transport.session(gate, socket, pubSub));
+        CLUSTER_KEYS.forEach(
+                key -> keys.withoutEffect(key, "this version has no cluster or federation"));
         if (!keys.problems().isEmpty()) {
             throw MpregConfigException.of(keys.problems());
         }

@@ -33,8 +33,7 @@ final class SystemKeys {
 
     RouterSettings router(Iterable<String> names) {
         RouterSettings preset = RouterSettings.defaults();
-        keys.withoutEffect(
-                "mpreg.router.federation-timeout", "a node of this version knows no other cluster");
+
         return new RouterSettings(
                 keys.flag("mpreg.router.topic-rpc", preset.topicRpc()),
                 keys.flag("mpreg.router.queue-topics", preset.queueTopics()),

@@ -28,10 +28,10 @@ final class TransportKeys {
         this.keys = keys;
     }
 
-    GateSettings gate() {
-        GateSettings preset = GateSettings.defaults();
+    GateSettings gate(SocketSettings socket) {
+        int preset = Math.min(GateSettings.defaults().maxPayload(), socket.maxFrame());
         return new GateSettings(
-                (int) keys.size("mpreg.transport.max-payload", preset.maxPayload(), 1, 64 << 20));
+                (int) keys.size("mpreg.transport.max-payload", preset, 1, 64 << 20));
     }
 
     SocketSettings socket() {

@@ -123,12 +123,26 @@ class EveryKeyActsTest {
             Effect effect = effect(usual, key);
             if (effect.settings().isEmpty()) {
                 changeNothing.add(key);
-            } else if (effect.settings().stream().anyMatch(readers::has) == effect.isNamed()) {
+            } else if (effect.settings().stream().noneMatch(readers::has) && !effect.isNamed()) {
                 changeWhatNobodyReads.add(key + " sets " + effect.settings());
             }
         }
         assertThat(changeNothing).isEmpty();
         assertThat(changeWhatNobodyReads).isEmpty();
+    }
+
+    @Test
+    void exactlyTheKeysDocumentedAsWithoutEffectGetANotice() throws IOException {
+        String section =
+                Files.readString(Path.of("../docs/reference/configuration.md"))
+                        .split("## Several nodes")[1]
+                        .split("## ")[0];
+        NodeConfiguration usual = read(Map.of());
+        for (String key : usual.keys()) {
+            assertThat(effect(usual, key).isNamed())
+                    .as(key)
+                    .isEqualTo(section.contains("`" + key + "`"));
+        }
     }
 
     @Test

@@ -173,12 +173,18 @@ class WireConformanceEventTest {
 
     @Test
     void delays() {
+        String late =
+                waits(
+                        "'type':'PUBSUB_MESSAGE','pattern':'ed.x','strategy':'DELAYED','delayMs':25000");
         String call =
                 waits(
                         "'type':'PUBSUB_MESSAGE','pattern':'ed.x','strategy':'DELAYED',"
                                 + "'delayMs':100");
         other.ok("publish", "'topic':'ed.x','payload':1");
         gives(call, "1");
+        caller.ok("ping", "");
+        assertThat(caller.isAnswered(late)).isFalse();
+        caller.forget(late);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.mpreg.engine.node;
 
-import static io.mpreg.engine.node.WireJson.at;
 import static io.mpreg.engine.node.WireJson.has;
 import static io.mpreg.engine.node.WireJson.list;
 import static io.mpreg.engine.node.WireJson.number;
@@ -124,9 +123,8 @@ class WireConformanceQueueTest {
                 info,
                 "'stats':{'sent':4,'delivered':3,'acknowledged':1,'failed':1,'expired':0,"
                         + "'requeued':0,'deadLettered':1,'inFlight':1}");
-        assertThat(number(info, "stats/depth")).isBetween(1L, 2L);
-        assertThat(number(info, "stats/oldestAgeMs")).isNotNegative();
-        assertThat(((Number) at(info, "stats/successRate")).doubleValue()).isBetween(0.0, 1.0);
+        has(info, "'stats':{'depth':1,'successRate':0.5}");
+        peer.until(() -> number(peer.ok("queue.info", "'queue':'st'"), "stats/oldestAgeMs") > 0);
     }
 
     @Test
