@@ -11,10 +11,10 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 
 /**
- * Hands the parts of the node to beans of the same application: plain objects, without a proxy
- * between them and their callers.
+ * Exposes router, queues, cache and the other systems as CDI beans, without a proxy, to
+ * applications that package MPREG in their own EAR.
  *
- * <p><b>Failure.</b> Injecting a part before the node has started fails with {@link
+ * <p><b>Failure.</b> Injection before the node has started fails with {@link
  * io.mpreg.api.ErrorCode#UNAVAILABLE}.
  */
 @Dependent

@@ -94,7 +94,9 @@ public class NodeBean {
         }
     }
 
-    /* Needs none of the server's executors: they may be gone by now. */
+    /*
+     * Stops the node without using the server's executors, which may already be shut down.
+     */
     @PreDestroy
     void stop() {
         door.shut();

@@ -1,4 +1,7 @@
-/** The beans that configure, start and stop a node in a server. For those who deploy MPREG. */
+/**
+ * The beans that configure, start and stop a node. The server creates them when the EAR is
+ * deployed. Start at {@link NodeBean}.
+ */
 @NullMarked
 package io.mpreg.ejb;
 

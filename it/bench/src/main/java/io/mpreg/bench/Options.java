@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The words of a command line.
+ * A parsed command line.
  *
- * @param words what is no option
+ * @param words the positional arguments
  * @param values options with a value, such as {@code --on liberty}
- * @param flags options without one
- * @param settings what came as {@code --set key=value}
+ * @param flags options without a value
+ * @param settings the pairs given with {@code --set key=value}
  */
 public record Options(
         List<String> words,
@@ -68,7 +68,7 @@ public record Options(
         return Optional.ofNullable(values.get(option));
     }
 
-    /** Whether a peer is to be measured: {@code --peers all|none|name,...}; all unless said. */
+    /** Returns whether {@code --peers all|none|name,...} selects a peer. The default is all. */
     public boolean measures(String peer) {
         String peers = values.getOrDefault("--peers", "all");
         return peers.equals("all") || List.of(peers.split(",")).contains(peer);

@@ -2,7 +2,7 @@ package io.mpreg.bench;
 
 import io.mpreg.bench.report.Lines;
 
-/** Something that can be measured. */
+/** A benchmark or check that the command line can run. */
 @FunctionalInterface
 public interface Workload {
 

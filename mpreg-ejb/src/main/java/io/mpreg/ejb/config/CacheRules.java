@@ -15,27 +15,27 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The text forms of the cache's rules: rules parted by commas, their words by blanks. */
+/** Parser of cache rules: comma-separated rules of space-separated words. */
 final class CacheRules {
 
     static final String TRIGGERS =
-            "rules parted by commas, each '<topic pattern> <region> key|pattern|tag|dependency"
+            "comma-separated rules, each '<topic pattern> <region> key|pattern|tag|dependency"
                     + " <value>'";
 
     static final String EVENTS =
-            "rules parted by commas, each '<region pattern> <event>[+<event>...] [<field>=<value>"
+            "comma-separated rules, each '<region pattern> <event>[+<event>...] [<field>=<value>"
                     + " | <field>><value> | <field><<value> | <field>?]...'";
 
     private static final Pattern COMPARISON = Pattern.compile("([^=<>?]+)([=<>])(.+)");
 
     private CacheRules() {}
 
-    /** Which messages invalidate what. */
+    /** Parses {@code mpreg.cache.invalidate-on}. */
     static List<Trigger> triggers(String text) {
         return rules(text, CacheRules::trigger);
     }
 
-    /** Which happenings are published of which regions. */
+    /** Parses {@code mpreg.cache.event-rules}. */
     static List<EventRule> events(String text) {
         return rules(text, CacheRules::event);
     }
@@ -91,7 +91,7 @@ final class CacheRules {
         return new Condition(comparison.group(1), operator, operand(comparison.group(3)));
     }
 
-    /** A number or a truth value where it looks like one. */
+    /** Parses a number or a boolean; anything else stays text. */
     private static Object operand(String text) {
         if (text.equals("true") || text.equals("false")) {
             return Boolean.valueOf(text);

@@ -21,9 +21,7 @@ final class ConfigReader {
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<String> notices = new ArrayList<>();
 
-    /**
-     * @param source the value of a key, if it is set
-     */
+    /** Creates a reader over a function that returns the value of a key, if it is set. */
     ConfigReader(Function<String, Optional<String>> source) {
         this.source = source;
     }
@@ -33,7 +31,7 @@ final class ConfigReader {
         return read;
     }
 
-    /** What is wrong, a line a problem. */
+    /** Returns the problems found so far, one line each. */
     List<String> problems() {
         return List.copyOf(problems);
     }
@@ -48,11 +46,7 @@ final class ConfigReader {
         return notices;
     }
 
-    /**
-     * Says that a key has no effect, if it is set.
-     *
-     * @param reason why it has none
-     */
+    /** Adds a notice that a key has no effect, if it is set. */
     void withoutEffect(String key, String reason) {
         value(key)
                 .ifPresent(text -> notices.add(key + " = '" + text + "' has no effect: " + reason));
@@ -67,8 +61,8 @@ final class ConfigReader {
     }
 
     /**
-     * A flag whose default is less safe than what somebody may have meant: it may be left out, but
-     * an empty value, such as that of an environment variable without one, is refused.
+     * Reads a flag whose default is the less safe choice. The key may be absent, but an empty
+     * value, such as an empty environment variable, is refused.
      */
     boolean deliberateFlag(String key, boolean otherwise) {
         if (text(key).filter(String::isEmpty).isPresent()) {
@@ -80,52 +74,52 @@ final class ConfigReader {
         return flag(key, otherwise);
     }
 
-    int number(String key, int otherwise, int least, int most) {
+    int number(String key, int otherwise, int min, int max) {
         return convert(
                 key,
                 otherwise,
-                "a whole number from " + least + " to " + most,
-                text -> (int) ValueParser.within(Long.parseLong(text), least, most));
+                "a whole number from " + min + " to " + max,
+                text -> (int) ValueParser.within(Long.parseLong(text), min, max));
     }
 
     double fraction(String key, double otherwise) {
         return convert(key, otherwise, "a number from 0 to 1", text -> ValueParser.fraction(text));
     }
 
-    Duration duration(String key, Duration otherwise, Duration least, Duration most) {
+    Duration duration(String key, Duration otherwise, Duration min, Duration max) {
         return convert(
                 key,
                 otherwise,
-                (least.isZero() ? "0 or " : "")
+                (min.isZero() ? "0 or " : "")
                         + "a duration from "
-                        + ValueParser.text(least.isZero() ? Duration.ofMillis(1) : least)
+                        + ValueParser.text(min.isZero() ? Duration.ofMillis(1) : min)
                         + " to "
-                        + ValueParser.text(most)
+                        + ValueParser.text(max)
                         + ", such as 500ms, 30s or PT1M",
-                text -> ValueParser.within(ValueParser.duration(text), least, most));
+                text -> ValueParser.within(ValueParser.duration(text), min, max));
     }
 
-    long size(String key, long otherwise, long least, long most) {
+    long size(String key, long otherwise, long min, long max) {
         return convert(
                 key,
                 otherwise,
-                "a size from " + least + " to " + most + " bytes, such as 64KiB or 1MiB",
-                text -> ValueParser.within(ValueParser.size(text), least, most));
+                "a size from " + min + " to " + max + " bytes, such as 64KiB or 1MiB",
+                text -> ValueParser.within(ValueParser.size(text), min, max));
     }
 
     /** A size, or a share of a whole in percent, from 1 MiB to nine tenths of the whole. */
     long share(String key, long otherwise, long whole) {
-        long least = 1 << 20;
-        long most = Math.max(least, whole / 10 * 9);
+        long min = 1 << 20;
+        long max = Math.max(min, whole / 10 * 9);
         return convert(
                 key,
                 otherwise,
                 "a size from "
-                        + least
+                        + min
                         + " to "
-                        + most
+                        + max
                         + " bytes or a share of the heap, such as 200MiB or 40%",
-                text -> ValueParser.within(ValueParser.share(text, whole), least, most));
+                text -> ValueParser.within(ValueParser.share(text, whole), min, max));
     }
 
     <E extends Enum<E>> E choice(String key, E otherwise) {
@@ -137,9 +131,9 @@ final class ConfigReader {
                 text -> ValueParser.constant(type, text));
     }
 
-    /** Words parted by commas; {@code none} for none. */
+    /** Reads comma-separated words; {@code none} is the empty set. */
     Set<String> words(String key, Set<String> otherwise) {
-        return convert(key, otherwise, "words parted by commas", ValueParser::words);
+        return convert(key, otherwise, "comma-separated words", ValueParser::words);
     }
 
     /** A name of a node or a cluster. */
@@ -151,16 +145,16 @@ final class ConfigReader {
                 text -> ValueParser.name(text));
     }
 
-    /** Any number of constants parted by commas; {@code none} for none of them. */
+    /** Reads comma-separated enum constants; {@code none} is the empty set. */
     <E extends Enum<E>> Set<E> choices(String key, Class<E> type, Set<E> otherwise) {
         return convert(
                 key,
                 otherwise,
-                "none, or some of " + List.of(type.getEnumConstants()) + " parted by commas",
+                "none, or some of " + List.of(type.getEnumConstants()) + ", comma-separated",
                 text -> ValueParser.constants(type, text));
     }
 
-    /** Rules in a text form of their own. */
+    /** Reads a list of rules with the given parser. */
     <T> List<T> rules(String key, List<T> otherwise, String valid, Function<String, List<T>> form) {
         return convert(key, otherwise, valid, form);
     }

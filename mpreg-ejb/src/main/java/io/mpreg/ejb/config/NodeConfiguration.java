@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The whole configuration of a node, checked.
+ * The validated configuration of a node.
  *
- * @param node what the engine is built from
- * @param workers the threads that it gets
- * @param socket how endpoints treat their connections
- * @param tickets how tickets for pages are kept
- * @param keys every key that there is
- * @param notices what an operator should know about valid values, a line each
+ * @param node the settings of the engine
+ * @param workers the size of the worker pool
+ * @param socket the settings of the WebSocket endpoints
+ * @param tickets the limits of browser tickets
+ * @param keys all known keys
+ * @param notices warnings about valid values, one line each
  */
 public record NodeConfiguration(
         NodeSettings node,
@@ -33,10 +33,10 @@ public record NodeConfiguration(
         Set<String> keys,
         List<String> notices) {
 
-    /** Where all keys begin. */
+    /** The prefix of all keys. */
     public static final String PREFIX = "mpreg.";
 
-    /** Keys of applications, which are no business of the node. */
+    /** The prefix of client keys, which applications read and the node ignores. */
     private static final String CLIENT_PREFIX = "mpreg.client.";
 
     /**
@@ -69,11 +69,11 @@ public record NodeConfiguration(
     }
 
     /**
-     * Reads every key, also those that have a name of the operator's own in them.
+     * Reads every key, including keys that contain a name chosen by the operator.
      *
      * @param source the value of a key, if it is set
-     * @param names the names of all properties that there are
-     * @throws MpregConfigException listing all problems, if there is one
+     * @param names the names of all configured properties
+     * @throws MpregConfigException listing all problems, if there are any
      */
     public static NodeConfiguration read(
             Function<String, Optional<String>> source, Iterable<String> names) {
@@ -109,7 +109,7 @@ public record NodeConfiguration(
         return new NodeConfiguration(node, workers, socket, tickets, keys.read(), keys.notices());
     }
 
-    /** Those of the names that look like keys of a node and are none: misspelt, most likely. */
+    /** Returns the names that have the node's prefix but are not keys, most likely typos. */
     public List<KnownKeys.Unknown> unknown(Iterable<String> names) {
         List<String> own = new ArrayList<>();
         for (String name : names) {

@@ -9,7 +9,7 @@ import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** The keys that say who a node is and what it may use. */
+/** The keys for the identity and the resources of a node. */
 final class NodeKeys {
 
     private static final int NAME_LENGTH = 64;
@@ -26,7 +26,9 @@ final class NodeKeys {
         return new NodeIdentity(node, cluster);
     }
 
-    /** Below the server's own data where it says where that is, else below its working folder. */
+    /**
+     * Reads the data folder. The default is inside the server's data folder or working directory.
+     */
     Path data() {
         String server = System.getProperty("jboss.server.data.dir");
         String preset = server == null ? "mpreg-data" : server + File.separator + "mpreg";
@@ -48,22 +50,22 @@ final class NodeKeys {
     WorkerSettings workers() {
         WorkerSettings preset = WorkerSettings.defaults();
         int threads = keys.number("mpreg.node.threads", preset.threads(), 1, 10_000);
-        int most =
+        int max =
                 keys.number(
                         "mpreg.node.max-threads",
                         Math.max(threads, preset.maxThreads()),
                         1,
                         10_000);
         int waiting = keys.number("mpreg.node.max-waiting", preset.maxWaiting(), 1, 10_000_000);
-        if (most < threads) {
+        if (max < threads) {
             keys.problem(
                     "mpreg.node.max-threads = '"
-                            + most
+                            + max
                             + "' is not valid, it takes at least mpreg.node.threads, "
                             + threads);
             return preset;
         }
-        return new WorkerSettings(threads, most, waiting);
+        return new WorkerSettings(threads, max, waiting);
     }
 
     private static String hostName() {

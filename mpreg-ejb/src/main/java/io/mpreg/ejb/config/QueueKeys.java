@@ -65,9 +65,9 @@ final class QueueKeys {
                                 preset.segmentBytes(),
                                 64 << 10,
                                 1 << 30);
-        long most = keys.size("mpreg.journal.max-bytes", preset.maxBytes(), 0, LARGE);
+        long max = keys.size("mpreg.journal.max-bytes", preset.maxBytes(), 0, LARGE);
         try {
-            return preset.sizes(segment, most);
+            return preset.sizes(segment, max);
         } catch (IllegalArgumentException e) {
             keys.problem("mpreg.journal.segment-size, mpreg.journal.max-bytes: " + e.getMessage());
             return preset;

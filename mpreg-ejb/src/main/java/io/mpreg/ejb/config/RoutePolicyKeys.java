@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The keys of routing policies, one for each: {@code mpreg.router.policy.<name>}. The value is the
- * pattern and what else the policy has, parted by blanks.
+ * The keys {@code mpreg.router.policy.<name>}, one for each routing policy. The value is a pattern
+ * followed by space-separated options.
  */
 final class RoutePolicyKeys {
 
@@ -32,15 +32,11 @@ final class RoutePolicyKeys {
 
     private RoutePolicyKeys() {}
 
-    /**
-     * Reads those that are set.
-     *
-     * @param names the names of all properties that there are
-     */
+    /** Reads the policies among the given property names. */
     static List<PolicyBook.Entry> read(ConfigReader keys, Iterable<String> names) {
         Set<String> set = new TreeSet<>();
         for (String name : names) {
-            // That is how an environment variable stands for a key.
+            // Map the name of an environment variable to its key.
             String key =
                     name.contains(".") ? name : name.toLowerCase(Locale.ROOT).replace('_', '.');
             if (key.startsWith(PREFIX) && key.length() > PREFIX.length()) {

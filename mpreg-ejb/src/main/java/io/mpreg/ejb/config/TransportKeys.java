@@ -19,7 +19,7 @@ final class TransportKeys {
     private static final int MANY = 100_000_000;
     private static final int LARGEST_FRAME = 256 << 20;
 
-    /** Clients gather messages in frames of so many bytes. */
+    /** Clients batch messages into frames of this size. */
     private static final int SMALLEST_FRAME = 64 << 10;
 
     private final ConfigReader keys;
@@ -81,7 +81,10 @@ final class TransportKeys {
                 keys.duration("mpreg.transport.sweep", preset.sweep(), SECOND, HOUR));
     }
 
-    /** Of the same frames, payloads and patterns that were read elsewhere. */
+    /**
+     * Reads the session settings, which share their frame, payload and pattern limits with the
+     * arguments.
+     */
     SessionSettings session(GateSettings gate, SocketSettings socket, PubSubSettings pubSub) {
         SessionSettings preset = SessionSettings.defaults();
         OutboxSettings outbox = preset.outbox();

@@ -11,13 +11,15 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The text forms of configuration values. */
+/**
+ * Parsers of configuration values. Each throws {@link IllegalArgumentException} for invalid text.
+ */
 final class ValueParser {
 
     private static final Pattern NUMBER_AND_UNIT =
             Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)");
 
-    /** Those of RabbitMQ and of the JVM's options: powers of 1000 are written kB, MB, GB, TB. */
+    /** Size units as in RabbitMQ and in JVM options: only kB, MB, GB and TB are powers of 1000. */
     private static final Map<String, Long> BYTES =
             Map.ofEntries(
                     Map.entry("", 1L),
@@ -110,15 +112,15 @@ final class ValueParser {
                 : size(text);
     }
 
-    static long within(long value, long least, long most) {
-        if (value < least || value > most) {
+    static long within(long value, long min, long max) {
+        if (value < min || value > max) {
             throw new IllegalArgumentException(Long.toString(value));
         }
         return value;
     }
 
-    static Duration within(Duration value, Duration least, Duration most) {
-        if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
+    static Duration within(Duration value, Duration min, Duration max) {
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
             throw new IllegalArgumentException(value.toString());
         }
         return value;

@@ -1,4 +1,7 @@
-/** The configuration of a node, read from MicroProfile Config. For the node bean. */
+/**
+ * The configuration of a node, read from MicroProfile Config. The node bean reads it once at the
+ * start. Start at {@link NodeConfiguration}.
+ */
 @NullMarked
 package io.mpreg.ejb.config;
 

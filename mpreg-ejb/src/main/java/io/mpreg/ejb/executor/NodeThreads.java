@@ -9,26 +9,23 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The factory of all threads of a node. It has one thread that makes the others.
+ * The factory of all threads of a node. One dedicated thread creates the others.
  *
- * <p>A new thread inherits the class loader, the access control context and the inheritable thread
- * locals of the thread that makes it. Most often that would be one of an application whose request
- * needs another thread, and the new one would hold the application's classes for as long as it
- * lives.
+ * <p>A new thread inherits the class loader, access control context and inheritable thread locals
+ * of its creator. If an application's thread were the creator, the new thread would keep that
+ * application's classes in memory after it is undeployed.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class NodeThreads implements ThreadFactory, AutoCloseable {
 
-    /** How many threads may wait for a new one; each of them waits in {@link #newThread}. */
+    /** The maximum number of callers that wait in {@link #newThread}. */
     private static final int WAITING = 1_000;
 
     private final ThreadFactory server;
     private final ThreadPoolExecutor maker;
 
-    /**
-     * @param server makes the threads; the calling thread is one of the node's application
-     */
+    /** Wraps the server's factory. Must be called on a thread of the node's own application. */
     NodeThreads(ThreadFactory server) {
         this.server = server;
         this.maker =
@@ -38,9 +35,9 @@ final class NodeThreads implements ThreadFactory, AutoCloseable {
     }
 
     /**
-     * Makes a thread.
+     * Creates a thread.
      *
-     * @throws RejectedExecutionException after the end of the node, or if too many are being made
+     * @throws RejectedExecutionException if the node has stopped or too many callers are waiting
      */
     @Override
     public Thread newThread(Runnable work) {
@@ -53,7 +50,8 @@ final class NodeThreads implements ThreadFactory, AutoCloseable {
                 } catch (InterruptedException e) {
                     interrupted = true;
                 } catch (ExecutionException e) {
-                    throw new IllegalStateException("the server gives no thread", e.getCause());
+                    throw new IllegalStateException(
+                            "the server failed to create a thread", e.getCause());
                 }
             }
         } finally {

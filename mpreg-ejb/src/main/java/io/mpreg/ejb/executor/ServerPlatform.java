@@ -6,13 +6,13 @@ import io.mpreg.engine.time.ThreadTimers;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * The server's managed threads as the engine wants them.
+ * The engine's {@link Platform} on the server's managed threads.
  *
- * <p>All threads come from the managed thread factory. The managed executor is no alternative: its
- * size is the operator's choice for short tasks, servers watch its tasks for being stuck, and it
- * may be gone before the application is told to stop.
+ * <p>All threads come from the managed thread factory. The managed executor does not fit: operators
+ * size it for short tasks, servers report its long tasks as stuck, and it may shut down before the
+ * application does.
  *
- * <p><b>Threads.</b> {@link #close} ends every thread that was made.
+ * <p><b>Threads.</b> {@link #close} ends all threads.
  */
 public final class ServerPlatform implements AutoCloseable {
 
@@ -28,7 +28,6 @@ public final class ServerPlatform implements AutoCloseable {
         platform = new Platform(Clock.system(), timers, workers, threads);
     }
 
-    /** What the engine gets. */
     public Platform platform() {
         return platform;
     }

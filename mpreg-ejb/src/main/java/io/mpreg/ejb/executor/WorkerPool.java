@@ -34,10 +34,13 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private static final Logger LOG = System.getLogger(WorkerPool.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
 
-    /** After how many looks without a single task done all threads count as blocked. */
+    /** The number of checks without a completed task after which all threads count as blocked. */
     private static final int STUCK_CHECKS = 10;
 
-    /** How long a thread beyond the usual number waits for work: less than a round takes. */
+    /**
+     * The idle time after which a thread above the core size ends; shorter than the idle check
+     * interval.
+     */
     private static final long KEEP_ALIVE_MILLIS = 5;
 
     private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(20);
@@ -49,12 +52,12 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private final AtomicBoolean watched = new AtomicBoolean();
     private final LongAdder refused = new LongAdder();
 
-    /** The threads that run, each with the generation in which it was born. */
+    /** The live threads, each with the generation in which it started. */
     private final Map<Thread, Integer> living = new ConcurrentHashMap<>();
 
     private final AtomicInteger generation = new AtomicInteger();
 
-    /** Whether threads of an earlier generation may be there. */
+    /** True while threads of an earlier generation may be alive. */
     private volatile boolean renewing;
 
     public WorkerPool(WorkerSettings settings, ThreadFactory threads, Timers timers) {
@@ -76,24 +79,24 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
-    /** How many threads there are. */
+    /** Returns the current number of threads. */
     public int threads() {
         return pool.getPoolSize();
     }
 
-    /** How many tasks wait for a thread. */
+    /** Returns the number of queued tasks. */
     public int waiting() {
         return pool.getQueue().size();
     }
 
-    /** How many tasks were refused since the start. */
+    /** Returns the number of tasks refused since the start. */
     public long refused() {
         return refused.sum();
     }
 
     /**
-     * Replaces all threads by new ones: those that wait for work at once, the others when their
-     * task is done. What the code of an application has left in thread locals goes with them.
+     * Replaces all threads, to discard the thread locals that applications left in them. Idle
+     * threads end at once, busy threads after their task.
      */
     public void renew() {
         generation.incrementAndGet();
@@ -114,7 +117,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
-    /** Takes no more tasks, interrupts those that run and waits for them for a bounded time. */
+    /** Refuses new tasks, interrupts running tasks and waits a limited time for them. */
     @Override
     public void close() {
         pool.shutdownNow();
@@ -131,21 +134,21 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
-    /** The life of a thread, from its first task to its end. */
+    /** Runs a worker thread and tracks it while it is alive. */
     private void live(Runnable work) {
         Thread thread = Thread.currentThread();
         living.put(thread, generation.get());
         try {
             work.run();
         } catch (Renewal end) {
-            // The pool has made another one.
+            // The pool has started a replacement.
             return;
         } finally {
             living.remove(thread);
         }
     }
 
-    /** Ends a thread after its task; the pool knows no other way while there is work. */
+    /** Ends a thread after its task; a busy {@link ThreadPoolExecutor} offers no other way. */
     private static final class Renewal extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -184,8 +187,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
     }
 
     /*
-     * More threads help only where those that are there do not use the processors: because they
-     * wait, or because they are in calls that do not show that they wait, and none comes back.
+     * More threads only help if the existing ones are blocked. Threads blocked in native calls look runnable; the count of completed tasks detects that case.
      */
     private boolean leavesProcessorsIdle() {
         int working = 0;
@@ -198,7 +200,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         return true;
     }
 
-    /** Looks whether tasks that waited before are waiting still. */
+    /** A periodic check that grows the pool while tasks are queued, and shrinks it afterwards. */
     private final class Watch implements Runnable {
 
         private final long completed;

@@ -3,9 +3,9 @@ package io.mpreg.ejb.executor;
 /**
  * The size of the worker pool.
  *
- * @param threads how many threads work while none of them blocks
- * @param maxThreads how many there are at the most, when tasks wait for threads that block
- * @param maxWaiting how many tasks may wait for a thread; more are refused
+ * @param threads the number of threads while no task blocks
+ * @param maxThreads the limit up to which the pool grows when tasks block
+ * @param maxWaiting the capacity of the task queue; further tasks are refused
  */
 public record WorkerSettings(int threads, int maxThreads, int maxWaiting) {
 

@@ -1,4 +1,7 @@
-/** The server's threads, as the engine wants them. For the node bean. */
+/**
+ * Worker pool and timers on the server's managed threads. The node bean passes them to the engine.
+ * Start at {@link ServerPlatform}.
+ */
 @NullMarked
 package io.mpreg.ejb.executor;
 

@@ -13,11 +13,11 @@ import org.eclipse.microprofile.health.Readiness;
 import org.eclipse.microprofile.health.Startup;
 
 /**
- * The three checks of a node.
+ * The three health checks of a node.
  *
- * <p>Started: the configuration is right and the data are recovered. Ready: the node takes requests
- * and its storage works, which is tried; a full one still lets messages be consumed. Live: always,
- * once started; a peer or an application in trouble is no reason to restart a server.
+ * <p>Started: the configuration is valid and the data is recovered. Ready: the node accepts
+ * requests and a test write succeeds; full storage counts as ready, because consumers can still
+ * free it. Live: always, because a failing client or application is no reason to restart a server.
  */
 @ApplicationScoped
 public class NodeHealth {

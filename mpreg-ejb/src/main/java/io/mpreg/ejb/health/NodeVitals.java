@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the node of this application can be asked how it is, while there is one.
+ * Holder of the running node's {@link Vitals}.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */

@@ -3,17 +3,17 @@ package io.mpreg.ejb.health;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.monitor.HealthReport;
 
-/** What the checks ask of a node that runs. */
+/** The state of a running node, as the health checks need it. */
 public interface Vitals {
 
     NodeInfo node();
 
-    /** What the node's monitor says. */
+    /** Returns the monitor's health report. */
     HealthReport report();
 
-    /** The state of its storage, for people. */
+    /** Returns the storage state for display. */
     String storage();
 
-    /** Whether its storage works, which is tried; a full one does. */
+    /** Returns whether a test write succeeds. Full storage counts as usable. */
     boolean isStorageUsable();
 }

@@ -1,8 +1,8 @@
 /**
- * The checks of MicroProfile Health. For the server, which asks them.
+ * The MicroProfile Health checks, which the server calls. Start at {@link NodeHealth}.
  *
- * <p>A jar of its own in the library folder of the EAR: of the beans of an EAR, WildFly finds as
- * checks only those that are there. So nothing here sees the engine or the other beans.
+ * <p>This package is a separate jar in the EAR's library folder, the only place in an EAR where
+ * WildFly finds checks. It therefore cannot use the engine or the other beans.
  */
 @NullMarked
 package io.mpreg.ejb.health;

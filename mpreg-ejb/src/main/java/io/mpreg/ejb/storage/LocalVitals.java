@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.microprofile.faulttolerance.exceptions.FaultToleranceException;
 
 /**
- * How a node in this process is.
+ * The {@link Vitals} of a node in this process.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -30,10 +30,6 @@ public final class LocalVitals implements Vitals {
     private final Path data;
     private final StorageProbe probe;
 
-    /**
-     * @param data the folder of the node's data
-     * @param probe tries that folder
-     */
     public LocalVitals(LocalNode local, Path data, StorageProbe probe) {
         this.local = local;
         this.data = data;
@@ -59,7 +55,7 @@ public final class LocalVitals implements Vitals {
     public boolean isStorageUsable() {
         return switch (state()) {
             case OK -> isWritable();
-            // It takes nothing, and is no reason to send consumers elsewhere.
+            // Consumers must still reach a full node, because they free its storage.
             case FULL -> true;
             case FAILED, CLOSED -> false;
         };

@@ -2,7 +2,7 @@ package io.mpreg.ejb.storage;
 
 import io.mpreg.api.MpregStorageException;
 
-/** The data are in use by another, which may be about to stop: worth another try. */
+/** A retryable failure: the data folder is locked by another process, which may be stopping. */
 public class StorageInUseException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public class StorageInUseException extends Exception {
         this.problem = problem;
     }
 
-    /** What the node says about it. */
+    /** Returns the error to report when the retries run out. */
     public MpregStorageException problem() {
         return problem;
     }

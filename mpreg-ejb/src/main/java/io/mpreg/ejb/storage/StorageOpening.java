@@ -11,8 +11,8 @@ import java.lang.System.Logger.Level;
 import org.eclipse.microprofile.faulttolerance.Retry;
 
 /**
- * Starts a node on data that its predecessor may not have let go yet: a server that takes the place
- * of another on the same volume waits for it a little while, instead of refusing to start.
+ * Starts a node, retrying while its data folder is locked. A server that replaces another on the
+ * same volume thus waits briefly for its predecessor.
  */
 @ApplicationScoped
 public class StorageOpening {
@@ -22,8 +22,8 @@ public class StorageOpening {
     /**
      * Starts a node.
      *
-     * @throws StorageInUseException if its data are in use by another, still
-     * @throws io.mpreg.api.MpregException if anything else is wrong; that is not tried again
+     * @throws StorageInUseException if the data folder is still locked after the last retry
+     * @throws io.mpreg.api.MpregException for any other failure, which is not retried
      */
     @Retry(retryOn = StorageInUseException.class, maxRetries = 20, delay = 500, jitter = 100)
     public LocalNode open(NodeSettings settings, Platform platform) throws StorageInUseException {
@@ -35,7 +35,7 @@ public class StorageOpening {
             }
             LOG.log(
                     Level.INFO,
-                    "the data in {0} are in use by another, which may be stopping",
+                    "the data in {0} are in use by another process, which may be stopping",
                     settings.data());
             throw new StorageInUseException(e);
         }

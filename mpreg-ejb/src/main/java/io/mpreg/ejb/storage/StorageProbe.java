@@ -14,8 +14,8 @@ import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 
 /**
- * Tries whether the disk of a node takes what is written. A disk that does not answer holds one
- * thread, not one for each check, and is left alone for a while.
+ * The test write of the readiness check. The bulkhead lets a hanging disk block only one thread,
+ * and the circuit breaker pauses the tests after failures.
  */
 @ApplicationScoped
 public class StorageProbe {
@@ -24,10 +24,9 @@ public class StorageProbe {
     private static final byte CONTENT = '.';
 
     /**
-     * Writes a byte into a file of its own in a folder, and forces it to the disk.
+     * Writes one byte to a probe file in the folder and forces it to disk.
      *
-     * @return completes when it is there; fails if it is not, if that takes too long, or if it has
-     *     failed too often of late
+     * @return a stage that fails on an I/O error, a timeout or an open circuit breaker
      */
     @Asynchronous
     @Timeout(2_000)

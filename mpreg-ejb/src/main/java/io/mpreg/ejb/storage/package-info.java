@@ -1,7 +1,7 @@
 /**
- * The node's edge to its disk, where it may have to wait or to give up: within the bounds that
- * MicroProfile Fault Tolerance sets and operators change. For the beans that start and watch the
- * node.
+ * Opening and probing the data folder under MicroProfile Fault Tolerance. The node bean and the
+ * health checks use it, and its class names are part of configuration keys. Start at {@link
+ * StorageOpening}.
  */
 @NullMarked
 package io.mpreg.ejb.storage;

@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Lets go of what may still lead to the classes of an application that has gone: removed interests
- * that the router remembers, and whatever the surroundings of the node hold.
+ * Drops references to the classes of a stopped application, such as cached routes, so that they can
+ * be unloaded.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class ApplicationCleanup {
 
     /**
-     * When it lets go, from the departure on: what was on its way then may reach the application
-     * once more, and be remembered.
+     * The delays after which the cleanup repeats, because messages in flight can create new
+     * references.
      */
     private static final List<Duration> DELAYS =
             List.of(Duration.ofMillis(50), Duration.ofSeconds(1), Duration.ofSeconds(10));
@@ -29,12 +29,12 @@ final class ApplicationCleanup {
         this.timers = timers;
     }
 
-    /** What the surroundings of the node do when an application has gone. */
+    /** Sets an action that runs with each cleanup. */
     void hook(Runnable action) {
         hook = action;
     }
 
-    /** An application has gone. */
+    /** Starts the cleanup after an application has stopped. */
     void begin() {
         release();
         DELAYS.forEach(time -> timers.schedule(time, this::release));

@@ -3,7 +3,7 @@ package io.mpreg.engine.node;
 import io.mpreg.engine.transport.Channel;
 import java.util.function.Consumer;
 
-/** The way from a session to an application in the same process: an empty frame is the end. */
+/** The channel from a session to an application in the same process. An empty frame closes it. */
 final class BridgeChannel implements Channel {
 
     private static final byte[] END = {};

@@ -32,9 +32,7 @@ public final class CachedResults implements ResultCache {
     private final CacheEngine engine;
     private final CacheClient region;
 
-    /**
-     * @param context the node's own
-     */
+    /** Opens the region with the node's own client context. */
     public CachedResults(CacheEngine engine, ClientContext context) {
         this.engine = engine;
         this.region = engine.client(context, Cacheability.REGION);
@@ -86,7 +84,7 @@ public final class CachedResults implements ResultCache {
 
     private static void add(MessageDigest digest, Payload payload) {
         add(digest, payload.contentType().getBytes(StandardCharsets.UTF_8));
-        // The same for the same arguments, whichever language wrote them.
+        // Equal arguments must have the same digest, however the client formatted them.
         add(digest, payload.isJson() ? CanonicalJson.of(payload.bytes()) : payload.bytes());
     }
 

@@ -5,7 +5,7 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.store.JournalStore;
 import java.util.function.ToLongFunction;
 
-/** Shows the numbers of the journal among the metrics. */
+/** The metrics of the journal. */
 final class JournalGauges {
 
     private JournalGauges() {}

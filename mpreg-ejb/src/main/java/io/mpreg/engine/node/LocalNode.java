@@ -58,9 +58,9 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     /**
-     * Starts a node; what was on stable storage is there when this returns.
+     * Starts a node and returns when its stored data is recovered.
      *
-     * @throws io.mpreg.api.MpregStorageException if the node's data cannot be read or are in use
+     * @throws io.mpreg.api.MpregStorageException if the data is unreadable or locked
      */
     public static LocalNode start(NodeSettings settings, Platform platform) {
         return new LocalNode(settings, platform);
@@ -101,12 +101,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         cleanup.begin();
     }
 
-    /** Runs an action from now on whenever an application in this process has gone. */
+    /** Sets an action that runs whenever an application in this process has stopped. */
     public void onApplicationStopped(Runnable action) {
         cleanup.hook(action);
     }
 
-    /** Where connections come in. */
+    /** Returns the entry point for connections. */
     public Sessions sessions() {
         return sessions;
     }
@@ -144,8 +144,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     /**
-     * Stops the node: connections first, then the systems, then storage. What was confirmed is on
-     * stable storage when this returns.
+     * Stops the node: connections first, then the systems, then storage. All confirmed writes are
+     * on stable storage when this method returns.
      */
     @Override
     public void close() {
@@ -157,7 +157,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         Executor workers = systems.platform().workers();
         ClientContext context =
                 new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);
-        // A session's functions and answers only make frames: no thread need be woken for them.
+        // The RPC callbacks of a session only write frames, so they run on the calling thread.
         return client(context, new Trampoline(), sessions.gathering(workers));
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Shows the memory budget among the metrics, and a shortage of it in the health of the node. */
+/** The metrics of the memory budget, and its shortage in the health report. */
 final class MemoryGauges {
 
     private static final int SHOWN = 3;

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
-/** The node as one application or session in its process uses it: method calls, nothing else. */
+/** The in-process client of one application or session. */
 final class NodeClient implements SessionClient {
 
     private final Systems systems;
@@ -33,8 +33,10 @@ final class NodeClient implements SessionClient {
     private final RoutingClient routing;
 
     /**
-     * @param calls where functions of this client run, and what follows on its calls
-     * @param queueing where its consumers run, and what follows on what it sends and settles
+     * Creates a client.
+     *
+     * @param calls runs its functions and the completions of its calls
+     * @param queueing runs its consumers and the completions of its sends and acknowledgements
      */
     NodeClient(Systems systems, ClientContext context, Executor calls, Executor queueing) {
         this.systems = systems;

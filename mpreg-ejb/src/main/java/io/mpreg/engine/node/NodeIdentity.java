@@ -3,10 +3,10 @@ package io.mpreg.engine.node;
 import io.mpreg.api.NodeInfo;
 
 /**
- * Who a node is.
+ * The identity of a node.
  *
  * @param node its stable id: 1 to 64 letters, digits, {@code _} and {@code -}
- * @param cluster the id of its cluster: likewise
+ * @param cluster the id of its cluster, in the same format
  */
 public record NodeIdentity(String node, String cluster) {
 

@@ -76,9 +76,9 @@ public final class NodeRouting implements RoutingClient {
     }
 
     /**
-     * A policy as the router has it.
+     * Converts a policy of the API to the router's form.
      *
-     * @throws MpregRequestException if it is not valid
+     * @throws MpregRequestException if the policy is not valid
      */
     public static PolicyBook.Entry entry(RoutePolicy given, Source source) {
         check(

@@ -13,19 +13,19 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * Everything that can be set of a node.
+ * All settings of a node.
  *
- * @param identity who it is
- * @param data the folder of its durable data; no other node may use it
- * @param memory the bytes that all systems together may keep on the heap for their users
+ * @param identity the ids of node and cluster
+ * @param data the data folder; no other node may use it
+ * @param memory the heap budget of all systems together, in bytes
  * @param gate the limits of all requests
- * @param router how messages are routed
+ * @param router the settings of the router
  * @param rpc the limits of RPC
  * @param pubSub the limits of pub/sub
  * @param queue the limits and defaults of queues
- * @param journal the sizes of the journal that keeps them
+ * @param journal the sizes of the queues' journal
  * @param cache the limits of the cache
- * @param monitor what is remembered of what happens
+ * @param monitor the recording of events
  * @param session the limits of connections
  */
 public record NodeSettings(
@@ -61,12 +61,7 @@ public record NodeSettings(
         return Runtime.getRuntime().maxMemory() / 5 * 2;
     }
 
-    /**
-     * What a node has that configures nothing.
-     *
-     * @param identity who it is
-     * @param data the folder of its durable data
-     */
+    /** Returns the default settings for a node with this identity and data folder. */
     public static NodeSettings defaults(NodeIdentity identity, Path data) {
         return new NodeSettings(
                 identity,

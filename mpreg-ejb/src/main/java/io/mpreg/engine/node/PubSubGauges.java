@@ -7,7 +7,7 @@ import io.mpreg.engine.pubsub.ExchangeStatistics;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/** Shows the numbers of pub/sub among the metrics. */
+/** The metrics of pub/sub. */
 final class PubSubGauges {
 
     private PubSubGauges() {}

@@ -3,7 +3,7 @@ package io.mpreg.engine.node;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Closes one thing after the other, whatever becomes of each. */
+/** Closes the parts of a node in order, and continues when one of them fails. */
 final class Shutdown {
 
     private static final Logger LOG = System.getLogger(Shutdown.class.getName());
@@ -19,7 +19,7 @@ final class Shutdown {
                         Level.ERROR,
                         "MPREG-1500: "
                                 + part.getClass().getSimpleName()
-                                + " did not end as it should; the node stops nevertheless",
+                                + " failed to close; the node continues to stop",
                         e);
             }
         }

@@ -50,7 +50,7 @@ final class Systems implements AutoCloseable {
     private final QueueEngine queues;
     private final CacheEngine cache;
 
-    /** What has been started and is to be ended, those first that call the others. */
+    /** The started systems in closing order: each comes before the systems that it calls. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     /**
@@ -195,7 +195,7 @@ final class Systems implements AutoCloseable {
         return cache;
     }
 
-    /** The journal that is in the worst state; empty before there is one. */
+    /** Returns the status of the journal in the worst state; empty if no journal is open. */
     Optional<JournalStatus> storage() {
         return Stream.of(store.status(), LazyDurables.status(durables))
                 .flatMap(Optional::stream)

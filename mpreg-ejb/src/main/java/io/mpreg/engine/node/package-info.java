@@ -1,4 +1,7 @@
-/** A whole node, assembled from the other packages. For those who start and stop one. */
+/**
+ * A whole node, assembled from the other engine packages. The node bean, tests and benchmarks start
+ * it. Start at {@link LocalNode}.
+ */
 @NullMarked
 package io.mpreg.engine.node;
 

@@ -70,10 +70,10 @@ class EveryKeyActsTest {
     }
 
     /**
-     * What a key does.
+     * The effect of a key.
      *
      * @param settings the settings that differ when it is set
-     * @param isNamed whether the node says that it has no effect
+     * @param isNamed whether the node warns that it has no effect
      */
     private record Effect(Set<Setting> settings, boolean isNamed) {}
 
@@ -87,7 +87,7 @@ class EveryKeyActsTest {
                     return new Effect(changed, !other.notices().isEmpty());
                 }
             } catch (MpregConfigException notOfThisKind) {
-                // The next one may be.
+                // Try the next value.
             }
         }
         return new Effect(Set.of(), false);

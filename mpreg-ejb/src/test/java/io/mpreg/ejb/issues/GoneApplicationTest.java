@@ -89,7 +89,7 @@ class GoneApplicationTest {
         return new WeakReference<>(deployment);
     }
 
-    @SuppressWarnings("unchecked") // the applications are what they are
+    @SuppressWarnings("unchecked") // the application classes are loaded by name
     private static void use(Deployment deployment, String name, MpregNode node) {
         try {
             Object application =

@@ -97,7 +97,9 @@ record DocumentedOperation(String name, List<Field> fields) {
         }
     }
 
-    /* What stands between commas and bars outside of brackets and quotes. */
+    /*
+     * Splits at commas and bars outside brackets and quotes.
+     */
     private static List<String> parts(String text) {
         List<String> parts = new ArrayList<>();
         int depth = 0;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What requests are refused for their fields, and which absent ones are as good as null. */
+/** Invalid fields are refused, and null equals an absent optional field. */
 class WireConformanceFieldsTest {
 
     @TempDir static Path folder;
@@ -249,7 +249,7 @@ class WireConformanceFieldsTest {
         node.rest();
     }
 
-    /** What does not exist is said so. */
+    /** Requests for resources that do not exist. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -227,7 +227,7 @@ class WireConformanceMonitorTest {
         assertThat(peer.ok("federation.rules", "")).containsKey("rules");
     }
 
-    /** The events, once these are among them in this order. */
+    /** Waits until the timeline has these event types in this order, and returns it. */
     private static List<?> timeline(WirePeer peer, String by, String... types) {
         List<List<?>> last = new ArrayList<>();
         try {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What comes before what. That pushes stay between the replies which open and end them, and that
- * each request has one reply, is checked by {@link WirePeer} itself.
+ * The order of replies and pushes. {@link WirePeer} itself checks that pushes stay between their
+ * opening and closing replies, and that each request has one reply.
  */
 class WireConformanceOrderTest {
 
@@ -64,7 +64,7 @@ class WireConformanceOrderTest {
             to.ok("queue.consume", "'queue':'do','consumer':'c%d'", i);
             to.ok("queue.cancel", "'consumer':'c%d'", i);
         }
-        // What the cancelled ones have got returns with their connection.
+        // Closing the connection returns the deliveries of the cancelled consumers.
         to.cut();
         WirePeer next = node.peer();
         next.ok("queue.consume", "'queue':'do','consumer':'last','prefetch':1000");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How queues deliver, as the protocol promises it. */
+/** Deliveries of queues, as the protocol promises them. */
 class WireConformanceQueueTest {
 
     @TempDir static Path folder;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What sending to queues can ask for, as the protocol promises it. */
+/** The options of sends to queues, as the protocol promises them. */
 class WireConformanceSendTest {
 
     @TempDir static Path folder;

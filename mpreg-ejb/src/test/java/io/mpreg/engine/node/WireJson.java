@@ -21,7 +21,7 @@ final class WireJson {
         return (Map<String, Object>) json("{" + fields + "}", arguments);
     }
 
-    /** What stands at a path of names and indexes, separated by slashes. */
+    /** Returns the value at a slash-separated path of names and indexes. */
     static Object at(Object tree, String path) {
         Object here = tree;
         for (String step : path.split("/")) {

@@ -126,7 +126,7 @@ final class WirePeer implements Channel {
         return id;
     }
 
-    /** Takes what answers that id among the pushes. */
+    /** Stops expecting a reply to the id; a reply then counts as a push. */
     void forget(String id) {
         synchronized (lock) {
             replies.remove(id);
@@ -154,7 +154,7 @@ final class WirePeer implements Channel {
     Map<String, Object> reply(String id) {
         await("a reply to " + id, () -> !replies.get(id).isEmpty());
         synchronized (lock) {
-            // That there was one is remembered, what it said is not.
+            // Keep the fact that a reply arrived, and drop its content.
             return replies.get(id).set(0, Map.of());
         }
     }
@@ -249,7 +249,7 @@ final class WirePeer implements Channel {
         return closeCode;
     }
 
-    /** Asks until it holds; each asking is a request and its reply. */
+    /** Polls until the condition holds. */
     void until(BooleanSupplier holds) {
         long end = System.nanoTime() + PATIENCE_NS;
         while (!holds.getAsBoolean()) {

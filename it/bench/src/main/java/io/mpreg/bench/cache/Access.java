@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Which keys are read and written in which order: 95 % reads and 5 % writes, by Zipf's law. Every
- * key has a value of its own, and whoever reads one looks at it.
+ * A sequence of cache operations: 95 % reads and 5 % writes of Zipf-distributed keys. Every key has
+ * its own value, and every read inspects the value.
  *
  * @param keys all keys
- * @param picks the positions of the keys, one an operation; every twentieth operation is a write
- * @param values what is written, one a key
+ * @param picks the key index of each operation; every twentieth operation is a write
+ * @param values the value of each key
  */
 record Access(String[] keys, int[] picks, Payload[] values) {
 

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.mpreg.api.Payload;
 
-/** Caffeine as it comes. */
+/** Plain Caffeine. */
 final class BareCaffeine implements CacheSubject {
 
     private final Cache<String, Payload> cache;

@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and writes of a region in INVALIDATION mode on one node, beside bare Caffeine, a near cache
- * of Hazelcast and Redis, on one thread: 95 % reads and 5 % writes of keys by Zipf's law, half of
- * which fit. The subjects take turns many times a round, so that whatever else the machine does
- * meets all of them alike. {@code --set monitor=on} has the monitor take note of ours, as a node
- * does unless told otherwise.
+ * Reads and writes of a region in INVALIDATION mode on one thread, beside Caffeine, a Hazelcast
+ * near cache and Redis. Half of the keys fit into the cache. The subjects alternate many times in a
+ * round, so that noise affects all of them equally. {@code --set monitor=on} records events, as a
+ * node does by default.
  */
 public final class CacheWorkload implements Workload {
 
@@ -107,12 +106,14 @@ public final class CacheWorkload implements Workload {
         return results;
     }
 
-    /* Those that are behind a socket or a partition need a hundred times as long for an operation. */
+    /*
+     * Subjects behind a socket or a partition take a hundred times as long, so they run fewer operations.
+     */
     private static int share(String subject) {
         return subject.equals("redis") || subject.equals("hazelcast") ? 10 : 1;
     }
 
-    /** What one subject did in a round. */
+    /** The counts of one subject in a round. */
     private static final class Tally {
 
         private long operations;
@@ -133,7 +134,7 @@ public final class CacheWorkload implements Workload {
             return operations * 1e9 / nanos;
         }
 
-        /** How many of the reads found something, in percent. */
+        /** Returns the hit rate in percent. */
         double found() {
             return found * 100.0 / (operations - operations / Access.WRITE_EVERY);
         }

@@ -111,7 +111,7 @@ final class RedisSubject implements CacheSubject {
         out.write('\n');
     }
 
-    /** Reads a reply; whether it holds something. */
+    /** Reads a reply and returns whether it has a value. */
     private boolean reply() throws IOException {
         int type = in.read();
         String line = line();

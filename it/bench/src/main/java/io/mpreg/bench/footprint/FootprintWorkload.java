@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a node costs before it does anything: time to be ready and live heap, both beyond those of
- * the same server without it; live heap of an idle client and of an idle subscription.
+ * The footprint of an idle node: start time and live heap above the bare server, and the heap of an
+ * idle client and an idle subscription.
  */
 public final class FootprintWorkload implements Workload {
 

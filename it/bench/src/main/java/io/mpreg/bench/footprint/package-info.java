@@ -1,4 +1,4 @@
-/** The workload {@code footprint}: what a node costs before it does anything. */
+/** The workload {@code footprint}: start time and heap of an idle node. */
 @NullMarked
 package io.mpreg.bench.footprint;
 

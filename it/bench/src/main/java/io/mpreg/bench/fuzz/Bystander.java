@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client that does everything right, one operation after the other, and checks what it gets. */
+/** A well-behaved client that runs one operation at a time and checks the results. */
 final class Bystander implements AutoCloseable {
 
     private static final int MOST = 2_000_000;
@@ -42,7 +42,7 @@ final class Bystander implements AutoCloseable {
                         });
     }
 
-    /** Forgets what was measured. */
+    /** Clears the measurements. */
     void clear() {
         operations = 0;
         wrong = 0;
@@ -64,7 +64,9 @@ final class Bystander implements AutoCloseable {
                 });
     }
 
-    /* What belongs to a round that was given up may come late. */
+    /*
+     * Skips late results of rounds that timed out.
+     */
     private @Nullable Integer awaited(BlockingQueue<Integer> from) throws InterruptedException {
         Integer got;
         do {
@@ -73,7 +75,7 @@ final class Bystander implements AutoCloseable {
         return got;
     }
 
-    /** Something that must come back with the number of the round. */
+    /** An operation that must return the number of the round. */
     private interface Operation {
         @Nullable Integer run() throws InterruptedException;
     }
@@ -94,17 +96,17 @@ final class Bystander implements AutoCloseable {
         }
     }
 
-    /** How many frames the node has taken from all its clients. */
+    /** Returns the number of frames that the node has received. */
     long framesIn() {
         return metric("transport.framesIn");
     }
 
-    /** How many of them were malformed as a whole. */
+    /** Returns the number of frames that the node could not parse. */
     long malformedFrames() {
         return metric("transport.malformedFrames");
     }
 
-    /** How many connections the node has. */
+    /** Returns the number of the node's connections. */
     long sessions() {
         return metric("transport.sessions");
     }
@@ -113,17 +115,16 @@ final class Bystander implements AutoCloseable {
         return ((Number) client.monitor().metrics().get(name)).longValue();
     }
 
-    /** How many operations there were. */
     int operations() {
         return operations;
     }
 
-    /** How many did not bring what they should. */
+    /** Returns the number of operations with a wrong result. */
     int wrong() {
         return wrong;
     }
 
-    /** The milliseconds within which a share of the operations was through. */
+    /** Returns a latency percentile in milliseconds. */
     double percentileMs(double share) {
         long[] sorted = Arrays.copyOf(nanos, operations);
         Arrays.sort(sorted);

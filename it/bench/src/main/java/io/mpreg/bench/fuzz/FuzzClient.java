@@ -7,22 +7,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends wrong frames over one connection after the other until all are sent. */
+/** Sends malformed frames, and reconnects until all are sent. */
 final class FuzzClient implements Runnable {
 
-    /** How many frames go out in one write. */
+    /** Frames per write. */
     private static final int BURST = 64;
 
-    /** Every so many frames one is valid, or the connection would not live long. */
+    /** Every n-th frame is valid; otherwise the node would soon close the connection. */
     private static final int VALID = 8;
 
-    /** One connection in so many ends with bytes that are no frame of a WebSocket at all. */
+    /** Every n-th connection ends with bytes that are not a WebSocket frame. */
     private static final int BROKEN = 20;
 
-    /** Stands for a handshake that was not answered as it should. */
+    /** The pseudo close code of a failed handshake. */
     static final int REFUSED = -1;
 
-    /** Stands for a connection that this side has cut. */
+    /** The pseudo close code of a connection that this client dropped. */
     static final int CUT = -2;
 
     private static final int MOST_PER_CONNECTION = 4_096;
@@ -38,9 +38,11 @@ final class FuzzClient implements Runnable {
     private final Map<Integer, AtomicInteger> closes;
 
     /**
-     * @param harmless whether every frame is valid, and every connection ends in order
-     * @param left how many frames all attackers have yet to send
-     * @param closes how many connections ended with each code
+     * Creates a client.
+     *
+     * @param harmless whether to send only valid frames and close properly
+     * @param left the number of frames that all clients still have to send
+     * @param closes the number of connections by close code
      */
     FuzzClient(
             int port,
@@ -67,7 +69,7 @@ final class FuzzClient implements Runnable {
                     new RawSocket(port, binary ? "mpreg.v1.bin" : "mpreg.v1.json", random)) {
                 one(socket);
             } catch (IOException e) {
-                count(REFUSED); // refused: the server is overloaded, or gone; the others will tell
+                count(REFUSED); // The server is overloaded or down; the bystander reports that.
                 pause();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -8,34 +8,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Several attackers at once, beside a client that goes on with its work. */
+/** Several fuzz clients at once, beside a well-behaved client. */
 final class FuzzRun {
 
     private final int port;
     private final int connections;
     private final Bystander bystander;
 
-    /**
-     * @param connections how many attackers there are
-     */
     FuzzRun(int port, int connections, Bystander bystander) {
         this.port = port;
         this.connections = connections;
         this.bystander = bystander;
     }
 
-    /**
-     * What came of it.
-     *
-     * @param sent how many frames were sent
-     * @param closes how many connections ended with each code
-     */
+    /** The number of frames sent, and the number of connections by close code. */
     record Result(long sent, Map<Integer, AtomicInteger> closes) {}
 
     /**
-     * Sends frames until there are so many, or the time is over.
+     * Sends the given number of frames, or stops at the time limit.
      *
-     * @param harmless whether all of them are valid
+     * @param harmless whether all frames are valid
      */
     Result run(long frames, boolean harmless, long seed, long limitSeconds)
             throws InterruptedException {

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Malformed frames by the million on a running server: whether it goes on, whether its log stays
- * free of failures, what a client that does everything right notices, and what is left afterwards.
+ * Sends millions of malformed frames to a running server. Checks that the log has no failures, a
+ * well-behaved client is unaffected, and nothing leaks.
  */
 public final class FuzzWorkload implements Workload {
 
@@ -80,7 +80,7 @@ public final class FuzzWorkload implements Workload {
         boolean quick = frames.all() == Integer.MAX_VALUE;
         Diagnostics server = new Diagnostics(node.pid());
         lines.progress("warming up, then alone, then under attack");
-        // The first attack loads classes and fills caches and rings, which stay.
+        // The warm-up loads classes and fills caches and ring buffers, which are not leaks.
         FuzzRun raid = new FuzzRun(node.spec().port(), connections, bystander);
         raid.run(frames.warmUp(), false, -seed, 60);
         long heapBefore = server.liveHeapBytes();
@@ -93,7 +93,7 @@ public final class FuzzWorkload implements Workload {
         report(lines, "bystander_alone_p99_ms", bystander.percentileMs(0.99), settings);
         int wrong = bystander.wrong();
         long sessionsBefore = bystander.sessions();
-        // What is due to the load, and not to what is wrong with it.
+        // Baseline: the same load with valid frames.
         bystander.clear();
         raid.run(Long.MAX_VALUE, true, seed, quick ? 5 : 20);
         report(lines, "bystander_beside_valid_p99_ms", bystander.percentileMs(0.99), settings);
@@ -155,11 +155,6 @@ public final class FuzzWorkload implements Workload {
         lines.result(metric, series, settings);
     }
 
-    /**
-     * How many frames.
-     *
-     * @param all that are measured
-     * @param warmUp that come before, of another seed
-     */
+    /** The numbers of measured frames and of warm-up frames, which use another seed. */
     private record Frames(long all, long warmUp) {}
 }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Makes wrong frames of right ones: bits flipped, pieces dropped, doubled, put elsewhere, two
- * frames joined, values at their limits. The same seed makes the same frames.
+ * Mutates valid frames: flips bits, drops, repeats and moves ranges, splices frames, and inserts
+ * extreme values. The same seed produces the same frames.
  */
 final class Mutator {
 
-    /** One text in so many may be anything but UTF-8. */
+    /** Every n-th text frame may be invalid UTF-8. */
     private static final int NOT_UTF8 = 2_000;
 
     private static final int MOST = 64 << 10;
@@ -45,8 +45,8 @@ final class Mutator {
     private final Random random;
 
     /**
-     * @param text whether frames are texts: most must be UTF-8, or the container closes the
-     *     connection before anything else looks at them
+     * Creates a mutator. Text frames mostly stay valid UTF-8, because the container would otherwise
+     * close the connection before the node sees them.
      */
     Mutator(List<byte[]> seeds, boolean text, Random random) {
         this.seeds = seeds;
@@ -58,12 +58,12 @@ final class Mutator {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A frame as it should be. */
+    /** Returns an unchanged frame. */
     byte[] valid() {
         return seeds.get(random.nextInt(seeds.size()));
     }
 
-    /** A frame that was right once. */
+    /** Returns a mutated frame. */
     byte[] next() {
         byte[] frame = valid().clone();
         int steps = 1 + random.nextInt(4);

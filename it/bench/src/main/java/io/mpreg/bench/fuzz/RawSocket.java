@@ -12,16 +12,13 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
-/**
- * A WebSocket whose frames are written as they are asked for, right or wrong. <b>Not</b> safe for
- * use by several threads but for one that sends and one that reads.
- */
+/** A WebSocket client that can write invalid frames. One thread may send while another reads. */
 final class RawSocket implements AutoCloseable {
 
-    /** What {@link #drain} returns for a connection that ended without a close frame. */
+    /** The result of {@link #drain} if the connection ended without a close frame. */
     static final int NO_CODE = 1006;
 
-    /** What {@link #drain} returns for a connection on which nothing came for long. */
+    /** The result of {@link #drain} after a read timeout. */
     static final int NEVER = 0;
 
     static final int TEXT = 1;
@@ -87,7 +84,7 @@ final class RawSocket implements AutoCloseable {
         out.write(payload);
     }
 
-    /** Writes bytes that are no frame, most likely. */
+    /** Writes bytes without framing. */
     void writeRaw(byte[] bytes) throws IOException {
         out.write(bytes);
     }
@@ -96,7 +93,7 @@ final class RawSocket implements AutoCloseable {
         out.flush();
     }
 
-    /** Nothing more is going to be written. */
+    /** Ends the output. */
     void finish() throws IOException {
         out.flush();
         socket.shutdownOutput();
@@ -120,7 +117,7 @@ final class RawSocket implements AutoCloseable {
         out.write(new byte[4]);
     }
 
-    /** Reads what comes until the connection ends; the code with which the server closed it. */
+    /** Reads until the connection ends and returns the server's close code. */
     int drain() {
         try {
             while (true) {

@@ -7,7 +7,10 @@ import java.util.List;
 /** Valid frames, which a mutator starts from. */
 final class Seeds {
 
-    /** Every family of operations; what they make has few names, so that little is left behind. */
+    /**
+     * Requests of every operation family. They reuse a few names, so that they leave little state
+     * behind.
+     */
     private static final List<String> OBJECTS =
             List.of(
                     "{\"op\":\"hello\",\"id\":\"1\",\"client\":\"fuzz\"}",

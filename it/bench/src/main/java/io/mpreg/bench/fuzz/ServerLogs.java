@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a server has written about trouble. */
+/** The errors in a server's logs. */
 final class ServerLogs {
 
     private static final Pattern LIBERTY_ERROR = Pattern.compile("^\\[.*\\] \\w+ \\S+ +E .*");
@@ -27,7 +27,7 @@ final class ServerLogs {
         this.spec = spec;
     }
 
-    /** Lines that tell of an error, and names of files that record a failure. */
+    /** Returns the error lines and the names of failure reports. */
     List<String> troubles() throws IOException {
         List<String> found = new ArrayList<>();
         boolean liberty = spec.product() == Product.LIBERTY;
@@ -46,7 +46,9 @@ final class ServerLogs {
         return found;
     }
 
-    /* A record of the server's first failure data capture: what, and where it was caught. */
+    /*
+     * Extracts exception and location from a first failure data capture file.
+     */
     private static void recorded(Path file, List<String> found) throws IOException {
         if (file.getFileName().toString().startsWith("exception_summary")) {
             return; // lists the others
@@ -62,8 +64,8 @@ final class ServerLogs {
     }
 
     /**
-     * Whether the server itself has recorded that a connection broke or a frame of a WebSocket was
-     * none, which it does once for each place in its own code.
+     * Returns whether the entry is the container's own report of a broken connection or an invalid
+     * WebSocket frame.
      */
     static boolean isOfContainer(String trouble) {
         return trouble.startsWith("ffdc: ")

@@ -1,4 +1,4 @@
-/** Frames that are wrong in every way, on a running server; others must not notice. */
+/** The check {@code fuzz}: malformed frames must not affect other clients of a running server. */
 @NullMarked
 package io.mpreg.bench.fuzz;
 

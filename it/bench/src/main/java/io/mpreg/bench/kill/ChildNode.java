@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * A process with a node and its client, to be killed. It says on standard output what it does, a
- * line each, at once.
+ * A process with a node and its client, to be killed. It prints each step to standard output
+ * immediately.
  */
 public final class ChildNode {
 

@@ -17,8 +17,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a client does between two kills: takes what the node has kept, then sends and acknowledges
- * as fast as it can. Some messages stay unacknowledged, so that there is something to keep.
+ * A client's work between two kills: it consumes the recovered messages, then sends and
+ * acknowledges at full speed. Some messages stay unacknowledged for the next recovery.
  */
 final class ClientRun {
 
@@ -38,7 +38,8 @@ final class ClientRun {
     private volatile boolean over;
 
     /**
-     * @param first the number of the first message that is sent; all before it are of former lives
+     * Creates a run whose message numbers begin at {@code first}; lower numbers belong to earlier
+     * runs.
      */
     ClientRun(QueueClient queues, MessageObserver witness, int first, long seed) {
         this.queues = queues;
@@ -47,7 +48,7 @@ final class ClientRun {
         this.random = new Random(seed);
     }
 
-    /** Takes what is there; returns when everything has been delivered once. */
+    /** Consumes the recovered messages and returns when each has been delivered once. */
     Consumer recover() throws InterruptedException {
         queues.create(
                 QueueSpec.builder(QUEUE)

@@ -19,9 +19,7 @@ final class JvmTarget implements KillTarget {
     private final Path data;
     private final int earlyPercent;
 
-    /**
-     * @param earlyPercent how often it is killed while it is starting
-     */
+    /** Creates a target that is killed during its start in the given percentage of runs. */
     JvmTarget(Path data, int earlyPercent) {
         this.data = data;
         this.earlyPercent = earlyPercent;
@@ -47,7 +45,7 @@ final class JvmTarget implements KillTarget {
                         .redirectOutput(said.toFile())
                         .redirectError(errors.toFile())
                         .start();
-        // What it says goes to a file: of a pipe, the rest could be lost with the process.
+        // The output goes to a file, because the end of a pipe could be lost with the process.
         try (InputStream in = new BufferedInputStream(Files.newInputStream(said))) {
             Lines lines = new Lines(in);
             if (random.nextInt(100) < earlyPercent) {

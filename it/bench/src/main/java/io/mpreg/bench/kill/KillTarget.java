@@ -6,7 +6,7 @@ import java.util.Random;
 interface KillTarget {
 
     /**
-     * One life, from the start to a kill at a random moment.
+     * Starts the node and kills it at a random moment.
      *
      * @throws java.io.IOException if the node does not start
      */

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Kills a node at random moments while messages are sent and acknowledged, and starts it again over
- * its data. A killed process keeps what the operating system has of its files, so this does not
- * stand for a loss of power.
+ * Kills a node at random moments while messages are sent and acknowledged, and restarts it on the
+ * same data. The page cache survives a killed process, so this does not simulate a power loss.
  */
 public final class KillWorkload implements Workload {
 

@@ -2,7 +2,9 @@ package io.mpreg.bench.kill;
 
 import java.util.BitSet;
 
-/** What was promised over all lives of a node, and what came of it in the present one. */
+/**
+ * Compares the confirmations of all earlier runs of a node with the deliveries of the current run.
+ */
 final class MessageAudit implements MessageObserver {
 
     private final BitSet sent = new BitSet();
@@ -14,7 +16,7 @@ final class MessageAudit implements MessageObserver {
     private BitSet done = new BitSet();
     private boolean recovered;
 
-    /** A life begins. */
+    /** Starts a new run. */
     synchronized void begin() {
         due = (BitSet) confirmed.clone();
         due.andNot(acknowledging);
@@ -28,7 +30,7 @@ final class MessageAudit implements MessageObserver {
         return sent.length();
     }
 
-    /** Whether the present life came so far that it can be judged. */
+    /** Returns whether the current run has received all recovered messages. */
     synchronized boolean isRecovered() {
         return recovered;
     }

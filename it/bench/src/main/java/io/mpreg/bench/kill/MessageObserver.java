@@ -1,16 +1,16 @@
 package io.mpreg.bench.kill;
 
 /**
- * Sees what happens to numbered messages.
+ * An observer of numbered messages.
  *
  * <p><b>Threads.</b> Called by any number of threads.
  */
 interface MessageObserver {
 
-    /** The node is there again with all that it kept, and this is said after the last of it. */
+    /** The last recovered message has been delivered. */
     void recovered();
 
-    /** A message was delivered that was sent in a former life of the node. */
+    /** A message of an earlier run was delivered. */
     void found(int number);
 
     /** A message is about to be sent. */

@@ -3,7 +3,7 @@ package io.mpreg.bench.kill;
 import java.io.IOException;
 import java.util.Random;
 
-/** Lives and kills of one victim, one after the other. */
+/** A series of starts and kills of one target. */
 final class Trial {
 
     private final KillTarget victim;
@@ -19,7 +19,7 @@ final class Trial {
         return books;
     }
 
-    /** One life, judged by what was promised in those before. */
+    /** Runs the target once and checks it against the confirmations of earlier runs. */
     Verdict round() throws Exception {
         books.begin();
         String failure = "";
@@ -39,14 +39,14 @@ final class Trial {
     }
 
     /**
-     * What was found after a start.
+     * The findings after one start.
      *
-     * @param recovered whether it was killed only after everything had been delivered
-     * @param found messages that were delivered
-     * @param lost confirmed messages that were not
-     * @param returned messages that were although their acknowledgement was confirmed
-     * @param unknown messages that nobody sent
-     * @param failure why the node did not start; empty if it did
+     * @param recovered whether all recovered messages were delivered before the kill
+     * @param found delivered messages
+     * @param lost confirmed messages that were not delivered
+     * @param returned messages delivered after a confirmed acknowledgement
+     * @param unknown messages that were never sent
+     * @param failure the reason for a failed start, or empty
      */
     record Verdict(
             boolean recovered, int found, int lost, int returned, int unknown, String failure) {}

@@ -1,4 +1,4 @@
-/** Kills nodes at work, and looks whether they keep what they promised. */
+/** The check {@code kill}: confirmed messages must survive when a busy node is killed. */
 @NullMarked
 package io.mpreg.bench.kill;
 

@@ -15,10 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What it costs to record everything: pub/sub and a durable queue in this process, on one node that
- * records everything and one that records nothing, by turns. Besides messages a second there are
- * messages for a second of processor time of the whole process, which others on the machine disturb
- * less.
+ * The cost of recording: pub/sub and a durable queue in this process, alternately on a node that
+ * records everything and on one that records nothing. It also reports messages per second of
+ * processor time, which is less sensitive to noise.
  */
 public final class MonitorCostWorkload implements Workload {
 
@@ -31,7 +30,7 @@ public final class MonitorCostWorkload implements Workload {
         this.root = root;
     }
 
-    /** Messages through one node, of one sort. */
+    /** One kind of traffic through a node. */
     interface Flow {
 
         /** Brings messages from a sender to a receiver, and returns when all have arrived. */
@@ -40,7 +39,7 @@ public final class MonitorCostWorkload implements Workload {
 
     private record Contest(String name, int messages, Flow on, Flow off) {}
 
-    /** Messages a second, by the clock and by the processor. */
+    /** Messages per second of elapsed time and of processor time. */
     private record Rates(Series clock, Series processor) {
 
         static Rates none() {
@@ -100,7 +99,7 @@ public final class MonitorCostWorkload implements Workload {
                 on = Rates.none();
                 off = Rates.none();
             }
-            // Who comes second finds a warmer machine, so they take turns at that too.
+            // The second subject finds a warmer machine, so the order alternates.
             if (round % 2 == 0) {
                 on.measure(contest.on, contest.messages);
                 off.measure(contest.off, contest.messages);

@@ -9,7 +9,9 @@ import io.mpreg.bench.queue.EngineNode;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** From one publisher to one subscriber of a wildcard, which publishers wait for. */
+/**
+ * Traffic from one publisher to one wildcard subscriber that blocks the publisher when it is full.
+ */
 final class PubSubFlow implements MonitorCostWorkload.Flow, AutoCloseable {
 
     private static final String TOPIC = "bench.orders.created";

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.bench.queue.EngineNode;
 import java.util.concurrent.Semaphore;
 
-/** Through a durable queue to one consumer that acknowledges each message. */
+/** Traffic through a durable queue to one consumer that acknowledges each message. */
 final class QueueFlow implements MonitorCostWorkload.Flow, AutoCloseable {
 
     private static final String QUEUE = "bench";

@@ -1,4 +1,4 @@
-/** What the monitor costs: workload {@code monitor-cost}. */
+/** The workload {@code monitor-cost}: the overhead of recording events. */
 @NullMarked
 package io.mpreg.bench.monitor;
 

@@ -6,8 +6,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 /**
- * Brings a peer's jars together with the classes of one package here, which are written against
- * them: it defines these itself, and everything else here is shared.
+ * A class loader for a peer's jars and the adapter package that uses them. All other classes come
+ * from the parent.
  */
 final class AdapterLoader extends URLClassLoader {
 

@@ -35,7 +35,7 @@ public final class LineInput {
         }
     }
 
-    /** Leaves out some bytes. */
+    /** Skips bytes. */
     public void skip(int bytes) throws IOException {
         int left = bytes;
         while (left > end - at) {

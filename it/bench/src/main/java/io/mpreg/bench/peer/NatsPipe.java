@@ -8,10 +8,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One connection in the text protocol of NATS that does nothing but what a benchmark needs, with
- * large buffers: publish without waiting, and count what comes.
+ * A minimal NATS connection with large buffers: it publishes without waiting and counts incoming
+ * messages.
  *
- * <p><b>Threads.</b> One publishes; what comes is read on a thread of its own.
+ * <p><b>Threads.</b> One thread publishes; a dedicated thread reads.
  */
 public final class NatsPipe implements AutoCloseable {
 
@@ -24,7 +24,7 @@ public final class NatsPipe implements AutoCloseable {
     private final Arrival arrival;
     private final Thread reader;
 
-    /** What is told of each message. */
+    /** A listener for incoming messages. */
     @FunctionalInterface
     public interface Arrival {
 
@@ -74,7 +74,7 @@ public final class NatsPipe implements AutoCloseable {
         out.write(END);
     }
 
-    /** Sends what waits. */
+    /** Sends the buffered messages. */
     public void flush() throws IOException {
         out.flush();
     }

@@ -91,7 +91,7 @@ public final class NatsServer implements AutoCloseable {
         }
     }
 
-    /** Where clients connect. */
+    /** Returns the URL for clients. */
     public String url() {
         return "nats://127.0.0.1:" + port;
     }

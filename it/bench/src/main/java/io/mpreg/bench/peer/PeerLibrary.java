@@ -24,14 +24,13 @@ public final class PeerLibrary {
         this.folder = root.resolve("it/bench/target/peers/" + name);
     }
 
-    /** A class loader that sees the peer and the JDK, nothing else; empty if it cannot be had. */
+    /** Returns a class loader for the peer and the JDK only; empty if the peer is unavailable. */
     public Optional<ClassLoader> load() throws IOException, InterruptedException {
         return jars().map(jars -> new URLClassLoader(jars, ClassLoader.getPlatformClassLoader()));
     }
 
     /**
-     * A class loader in which the classes of a package here see the peer; empty if it cannot be
-     * had.
+     * Returns a class loader for the peer and an adapter package; empty if the peer is unavailable.
      */
     public Optional<ClassLoader> load(String adapters) throws IOException, InterruptedException {
         return jars().map(jars -> new AdapterLoader(jars, adapters));

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 public final class RabbitServer implements AutoCloseable {
 
     /**
-     * What the script of Debian's package calls as another user, who may not write to the folder.
+     * The real binary of Debian's package. Its wrapper switches to a user who cannot write to our
+     * folder.
      */
     private static final Path PACKAGED = Path.of("/usr/lib/rabbitmq/bin/rabbitmq-server");
 
@@ -94,7 +95,7 @@ public final class RabbitServer implements AutoCloseable {
         }
     }
 
-    /** Where it listens on the loopback interface. */
+    /** Returns the loopback port. */
     public int port() {
         return port;
     }
@@ -109,7 +110,7 @@ public final class RabbitServer implements AutoCloseable {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
-        // Erlang's register of names is a process of its own that would stay.
+        // Erlang's port mapper is a separate process that would keep running.
         ProcessBuilder names =
                 new ProcessBuilder("epmd", "-kill")
                         .redirectErrorStream(true)

@@ -70,7 +70,7 @@ public final class RedisServer implements AutoCloseable {
         }
     }
 
-    /** Where it listens on the loopback interface. */
+    /** Returns the loopback port. */
     public int port() {
         return port;
     }

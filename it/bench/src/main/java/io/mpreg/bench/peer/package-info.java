@@ -1,6 +1,6 @@
 /**
- * What MPREG is compared with: servers of other makers, started for one measurement and stopped
- * after it, and libraries that are fetched when they are first asked for.
+ * The peers of the benchmarks: servers that run for one measurement, and libraries that are fetched
+ * on first use.
  */
 @NullMarked
 package io.mpreg.bench.peer;

@@ -1,12 +1,12 @@
 package io.mpreg.bench.pubsub;
 
-/** Something that carries messages from one publisher to subscriptions of several connections. */
+/** A publisher and its subscribers on one broker. */
 public interface Carrier extends AutoCloseable {
 
     /** Publishes one message; may wait, and may keep it until {@link #flush}. */
     void publish() throws Exception;
 
-    /** Sends what was kept. */
+    /** Sends the buffered messages. */
     void flush() throws Exception;
 
     @Override

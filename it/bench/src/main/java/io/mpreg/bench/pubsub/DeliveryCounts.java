@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** Counts of several receivers, each of which counts on one thread at a time. */
 final class DeliveryCounts {
 
-    /** Counters so far apart that their receivers do not slow one another. */
+    /** The distance between counters that avoids false sharing. */
     private static final int APART = 16;
 
     private final AtomicLongArray counts;
@@ -21,7 +21,7 @@ final class DeliveryCounts {
         counts.lazySet(at, counts.getPlain(at) + 1);
     }
 
-    /** What all have received together. */
+    /** Returns the total of all receivers. */
     long sum() {
         long sum = 0;
         for (int i = 0; i < receivers; i++) {
@@ -30,7 +30,7 @@ final class DeliveryCounts {
         return sum;
     }
 
-    /** What the slowest one has received. */
+    /** Returns the count of the slowest receiver. */
     long fewest() {
         long fewest = Long.MAX_VALUE;
         for (int i = 0; i < receivers; i++) {

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Publishes as fast as the receivers take it: never more than a window of messages is under way to
- * any of them, so that nobody has to drop any.
+ * Publishes at the speed of the slowest subscriber. At most one window of messages is in flight, so
+ * none are dropped.
  */
 final class Flow {
 
@@ -18,9 +18,6 @@ final class Flow {
     private final int window;
     private long published;
 
-    /**
-     * @param window how many messages may be under way
-     */
     Flow(Carrier carrier, DeliveryCounts tally, int window) {
         this.carrier = carrier;
         this.tally = tally;
@@ -44,7 +41,9 @@ final class Flow {
         return (tally.sum() - before) / ((System.nanoTime() - begun) / 1e9);
     }
 
-    /* Until every receiver has so many. */
+    /*
+     * Waits until every subscriber has received this number of messages.
+     */
     private void await(long messages) {
         long last = -1;
         long stalled = 0;

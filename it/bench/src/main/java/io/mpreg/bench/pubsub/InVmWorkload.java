@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * From one publisher to one subscriber in the same process, through the engine as a node has it:
- * with the monitor and the backlog on.
+ * Throughput from one publisher to one subscriber in the same process, with monitor and backlog on.
  */
 public final class InVmWorkload implements Workload {
 

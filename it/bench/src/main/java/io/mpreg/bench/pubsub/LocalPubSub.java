@@ -45,7 +45,7 @@ final class LocalPubSub implements AutoCloseable {
         return thread;
     }
 
-    /** A client of its own, as an application has one. */
+    /** Returns a new client for an application. */
     TopicClient client(String application) {
         return exchange.client(
                 new ClientContext(

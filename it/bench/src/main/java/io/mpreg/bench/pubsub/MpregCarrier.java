@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/** Through a node over WebSocket, with the Java client. */
+/** A carrier through an MPREG node, with the Java client over WebSocket. */
 final class MpregCarrier implements Carrier {
 
     private static final String TOPIC = "bench.orders.created";
@@ -24,10 +24,7 @@ final class MpregCarrier implements Carrier {
     private final RemoteMpregClient publisher;
     private final Publication publication;
 
-    /**
-     * @param connections how many connections subscribe
-     * @param each how many subscriptions each has
-     */
+    /** Connects, with {@code each} subscriptions on each connection. */
     MpregCarrier(String url, int bytes, int connections, int each, DeliveryCounts tally) {
         for (int c = 0; c < connections; c++) {
             RemoteMpregClient client = connect(url, "subscriber");
@@ -54,7 +51,7 @@ final class MpregCarrier implements Carrier {
 
     @Override
     public void publish() {
-        // Refused at once: the connection is the bottleneck, and what waits for it has to go first.
+        // An immediate refusal means that the send buffer is full and has to drain.
         while (send().isCompletedExceptionally()) {
             LockSupport.parkNanos(PAUSE_NS);
         }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Through a NATS server. */
+/** A carrier through NATS with a minimal client. */
 final class NatsCarrier implements Carrier {
 
     private static final String TOPIC = "bench.orders.created";

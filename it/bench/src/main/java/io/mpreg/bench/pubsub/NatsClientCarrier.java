@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Through a NATS server with the Java client of its makers, as applications use it. */
+/** A carrier through NATS with its official Java client. */
 final class NatsClientCarrier implements Carrier {
 
     // The server is shared with the bare client.
@@ -49,7 +49,7 @@ final class NatsClientCarrier implements Carrier {
 
     @Override
     public void flush() {
-        // A thread of the client sends what gathers.
+        // The client flushes on its own thread.
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Through a Redis server, with its own protocol over plain sockets. */
+/** A carrier through Redis over plain sockets. */
 final class RedisCarrier implements Carrier {
 
     private static final int BUFFER = 256 << 10;

@@ -19,9 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Whether anything is lost or comes twice where a replay meets what is published meanwhile: several
- * publishers at work, and one subscriber that leaves and comes back after the last message that it
- * saw, again and again.
+ * A check for losses and duplicates at the switch from replay to live messages. While several
+ * publishers run, one subscriber repeatedly leaves and resumes after its last message.
  */
 public final class SeamWorkload implements Workload {
 
@@ -63,7 +62,7 @@ public final class SeamWorkload implements Workload {
         return series;
     }
 
-    /** What the one subscriber saw, over all its subscriptions. */
+    /** The messages that the subscriber received over all its subscriptions. */
     private static final class Report {
 
         private final int each;
@@ -91,8 +90,8 @@ public final class SeamWorkload implements Workload {
             }
             long all = (long) each * PUBLISHERS;
             for (int i = 1; i <= returns; i++) {
-                // Half of the time in a steady stream, half of the time in the middle of a replay;
-                // never before the first message, which is what a return begins after.
+                // Leave alternately during live delivery and during a replay, but not before the
+                // first message, whose id is needed to resume.
                 await(i % 2 == 0 ? all * i / (returns + 1) : 1);
                 current.unsubscribe();
                 current = subscribe(client);

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * From one publisher to subscribers over connections, through a server: one subscriber ({@code
- * pubsub}), or many over some connections ({@code fanout}).
+ * Throughput from one publisher through a server to one subscriber ({@code pubsub}) or many ({@code
+ * fanout}).
  */
 public final class SocketWorkload implements Workload {
 
@@ -39,7 +39,7 @@ public final class SocketWorkload implements Workload {
         this.targets = targets;
     }
 
-    /** From one to one. */
+    /** Returns the workload with one subscriber. */
     public static SocketWorkload pubsub(Path root) {
         return new SocketWorkload(
                 root,
@@ -49,7 +49,7 @@ public final class SocketWorkload implements Workload {
                 Map.of("nats", 1.0, "artemis", 3.0, "rabbitmq", 10.0));
     }
 
-    /** From one to a hundred, over ten connections. */
+    /** Returns the workload with a hundred subscribers on ten connections. */
     public static SocketWorkload fanout(Path root) {
         return new SocketWorkload(root, "deliveries_per_s", 10, 10, Map.of("nats", 2.0));
     }

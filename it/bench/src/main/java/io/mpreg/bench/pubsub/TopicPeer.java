@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** A broker of another maker that is reached over TCP, with its own client. */
+/** A third-party broker, used over TCP with its own client. */
 public interface TopicPeer extends AutoCloseable {
 
-    /** Artemis, in this process and not started yet; empty if it cannot be had. */
+    /** Artemis, in this process and not started yet; empty if it is unavailable. */
     static Optional<TopicPeer> artemis(Path root) throws Exception {
         return load(root, "artemis", "ArtemisTopics");
     }
 
-    /** A client of RabbitMQ, whose server is to be started before; empty if it cannot be had. */
+    /** A client of RabbitMQ, whose server is to be started before; empty if it is unavailable. */
     static Optional<TopicPeer> rabbitMq(Path root) throws Exception {
         return load(root, "rabbitmq", "RabbitTopics");
     }
@@ -45,7 +45,7 @@ public interface TopicPeer extends AutoCloseable {
      */
     Carrier carrier(int bytes, int connections, int each, IntConsumer received) throws Exception;
 
-    /** How it is set, for the results. */
+    /** Returns the settings to print with the results. */
     Map<String, Object> settings();
 
     @Override

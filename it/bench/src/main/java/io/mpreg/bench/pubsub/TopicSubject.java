@@ -4,11 +4,11 @@ import io.mpreg.bench.report.Series;
 import java.util.Map;
 
 /**
- * Who is measured, and what came out.
+ * A measured broker and its results.
  *
- * @param name how results call it
- * @param flow how messages go through it
- * @param settings how it is set, beyond what is the same for all
- * @param rates deliveries a second, a rate a round
+ * @param name the name in the results
+ * @param flow the load generator
+ * @param settings settings specific to this broker
+ * @param rates deliveries per second in each round
  */
 record TopicSubject(String name, Flow flow, Map<String, Object> settings, Series rates) {}

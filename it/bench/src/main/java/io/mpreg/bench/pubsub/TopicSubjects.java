@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Those who take part in a measurement, each with a publisher and subscribers that are ready. */
+/** The brokers of one measurement, each with a publisher and subscribers. */
 final class TopicSubjects implements AutoCloseable {
 
     private static final int ARTEMIS_PORT = 15_618;
@@ -30,9 +30,8 @@ final class TopicSubjects implements AutoCloseable {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /**
-     * @param bytes the length of a message
-     * @param connections how many connections subscribe
-     * @param each how many subscriptions each has
+     * Prepares for messages of {@code bytes} bytes and {@code each} subscriptions on each
+     * connection.
      */
     TopicSubjects(Options options, Lines lines, int bytes, int connections, int each) {
         this.options = options;
@@ -50,7 +49,7 @@ final class TopicSubjects implements AutoCloseable {
         add("mpreg", Map.of(), tally -> new MpregCarrier(url, bytes, connections, each, tally));
     }
 
-    /** With a client that does nothing but what is needed here, and with that of its makers. */
+    /** Adds NATS twice: with a minimal client and with its official Java client. */
     void nats() throws Exception {
         Optional<Path> binary = NatsServer.binary();
         boolean raw = takesPart("nats", binary.isPresent(), "no nats-server on the PATH");
@@ -142,7 +141,7 @@ final class TopicSubjects implements AutoCloseable {
         }
     }
 
-    /** Makes a carrier that tells a tally what comes. */
+    /** A factory of carriers that count their deliveries. */
     private interface Making {
         Carrier with(DeliveryCounts tally) throws Exception;
     }

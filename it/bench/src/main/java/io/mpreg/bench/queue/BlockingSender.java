@@ -3,10 +3,10 @@ package io.mpreg.bench.queue;
 /** Sends messages one at a time. */
 public interface BlockingSender extends AutoCloseable {
 
-    /** Sends one, and returns when it is as safe as the receiver makes it. */
+    /** Sends a message and waits for its confirmation. */
     void send() throws Exception;
 
-    /** Removes what was sent. */
+    /** Removes the sent messages. */
     void clear() throws Exception;
 
     @Override

@@ -3,24 +3,19 @@ package io.mpreg.bench.queue;
 /** A durable queue with one producer and one consumer that acknowledges each message. */
 public interface Broker extends AutoCloseable {
 
-    /**
-     * Sends one message.
-     *
-     * @param confirmation learns when the broker has said that the message is as safe as it makes
-     *     it
-     */
+    /** Sends one message and reports the broker's confirmation to the callback. */
     void send(Confirmation confirmation) throws Exception;
 
     @Override
     void close() throws Exception;
 
-    /** Learns what became of a message; one method is called, once, by any thread. */
+    /** The callback for one send. Exactly one method is called, on any thread. */
     interface Confirmation {
 
-        /** The broker has it. */
+        /** The broker has stored the message. */
         void confirmed();
 
-        /** It may or may not have it. */
+        /** The broker may or may not have stored the message. */
         void failed(Throwable reason);
     }
 }

@@ -8,7 +8,7 @@ import io.mpreg.api.queue.QueueMessage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A queue that is as deep afterwards as before: for each message that comes, the oldest goes. */
+/** A queue of constant depth: each send consumes the oldest message. */
 final class ConstantDepthBroker implements Broker {
 
     private static final int PREFETCH = 1024;
@@ -38,7 +38,7 @@ final class ConstantDepthBroker implements Broker {
                         });
     }
 
-    /** Counts what goes. */
+    /** Returns the counter of consumed messages. */
     AtomicLong acknowledged() {
         return acknowledged;
     }

@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * What a deep queue costs: heap, the time of a start, and how much slower it is than an empty one.
- */
+/** The cost of a deep queue: heap, start time, and throughput relative to an empty queue. */
 public final class DepthWorkload implements Workload {
 
     private static final double MIB = 1 << 20;
@@ -67,7 +65,9 @@ public final class DepthWorkload implements Workload {
         lines.ratio("messages_per_s", "empty", deep, empty, 0.8, settings);
     }
 
-    /* The queue before its node is started again; returns the live heap without its messages. */
+    /*
+     * Measures the queue before the restart, and returns the live heap without its messages.
+     */
     private long running(
             QueueClient queues, int depth, int bytes, int messages, int rounds, Lines lines)
             throws Exception {
@@ -80,7 +80,7 @@ public final class DepthWorkload implements Workload {
         fill(queues, bytes, depth);
         heap.add((live() - before) / MIB);
         lines.progress(Math.round(heap.last()) + " MiB");
-        // What reads messages back from the disk has not run yet.
+        // Warm up the code that reads messages back from disk.
         throughput(queues, bytes, messages, 1);
         deep(queues, bytes, messages, rounds, lines);
         check(queues, depth);

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A server of brokers that runs in this process. */
+/** A broker that runs in this process. */
 public interface EmbeddedBroker extends AutoCloseable {
 
-    /** Artemis, not started yet; empty if it cannot be had. */
+    /** Artemis, not started yet; empty if it is unavailable. */
     static Optional<EmbeddedBroker> artemis(Path root) throws Exception {
         String adapters = "io.mpreg.bench.queue.artemis";
         Optional<ClassLoader> loader = new PeerLibrary(root, "artemis").load(adapters);

@@ -21,12 +21,12 @@ public final class EngineNode implements AutoCloseable {
     private final ThreadTimers timers = new ThreadTimers(EngineNode::thread);
     private final LocalNode node;
 
-    /** Starts one over a folder; what is in its queues is there when this returns. */
+    /** Starts a node and returns when the queues in the folder are recovered. */
     public EngineNode(Path data) {
         this(data, MonitorSettings.defaults());
     }
 
-    /** The same with another monitor. */
+    /** Starts a node with the given monitor settings. */
     public EngineNode(Path data, MonitorSettings monitor) {
         NodeSettings preset = NodeSettings.defaults(new NodeIdentity("bench", "bench"), data);
         node =

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How long a durable send takes within a process, beside a bare force of a block on that disk. */
+/** The latency of an in-process durable send, beside a bare force on the same disk. */
 public final class LatencyWorkload implements Workload {
 
     private static final int ARTEMIS_PORT = 9490;

@@ -15,7 +15,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
 
-/** The node that is offered too much, in this process or on a server, and its clients. */
+/** The overloaded node, in this process or on a server, and its clients. */
 final class OverloadNode implements AutoCloseable {
 
     private static final int PORT = 9680;

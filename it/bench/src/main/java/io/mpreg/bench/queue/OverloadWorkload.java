@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Producers that offer several times what a durable queue can take, within a process or over
- * connections: what it takes then, how it refuses the rest, and what it keeps in memory meanwhile.
+ * Overload of a durable queue, in process or over connections. Measures the accepted throughput,
+ * the refusals and the heap.
  */
 public final class OverloadWorkload implements Workload {
 
@@ -68,7 +68,7 @@ public final class OverloadWorkload implements Workload {
             double before = live(node);
             for (int round = 1; round <= rounds; round++) {
                 round(queues, offering, bytes, seconds);
-                // What the queue holds now is what it held all the time: its limit.
+                // The queue is at its limit, as it was during the whole round.
                 heap.add(live(node) - before);
                 settle(queues);
                 lines.progress(
@@ -93,7 +93,9 @@ public final class OverloadWorkload implements Workload {
         overload(offering, bytes, seconds);
     }
 
-    /* Lets go of what was measured while warming up. */
+    /*
+     * Discards the warm-up measurements.
+     */
     private void forget() {
         for (Series series : List.of(peak, accepted, refused, offered, advised, burnt)) {
             series.clear();

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** Offers messages at a rate, whatever becomes of them, as far as the calls return in time. */
+/** Sends messages at a fixed rate regardless of refusals, as long as the calls return in time. */
 final class Producer extends Thread {
 
     private static final long PAUSE_NS = 1_000_000;
@@ -76,27 +76,25 @@ final class Producer extends Thread {
         }
     }
 
-    /** How long it had a processor, in nanoseconds. */
+    /** Returns the thread's processor time. */
     long cpuNanos() {
         return cpuNanos;
     }
 
-    /** How many messages it offered. */
     long offered() {
         return offered;
     }
 
-    /** How many were refused. */
     long refused() {
         return refused.sum();
     }
 
-    /** How many of these with advice when to come again. */
+    /** Returns the number of refusals that carried retry advice. */
     long advised() {
         return advised.sum();
     }
 
-    /** Returns when all that was offered has been taken or refused. */
+    /** Waits until every message has been accepted or refused. */
     void awaitSettled() {
         while (open.get() > 0) {
             LockSupport.parkNanos(PAUSE_NS);

@@ -5,11 +5,11 @@ import io.mpreg.bench.report.Series;
 /**
  * One broker in a comparison.
  *
- * @param name who it is
- * @param way how it is used: {@code in-vm} or {@code socket}
- * @param guarantee what its confirmation stands for
- * @param stream what drives it
- * @param rates messages a second, a round each
+ * @param name the name in the results
+ * @param way {@code in-vm} or {@code socket}
+ * @param guarantee the durability that its confirmations promise
+ * @param stream the load generator
+ * @param rates messages per second in each round
  */
 record QueueSubject(String name, String way, String guarantee, SendLoop stream, Series rates) {
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Starts what is to be compared, and ends it in the opposite order. */
+/** Starts the brokers of one measurement and stops them in reverse order. */
 final class QueueSubjects implements AutoCloseable {
 
     private static final int PORT = 9480;
@@ -127,7 +127,10 @@ final class QueueSubjects implements AutoCloseable {
         }
     }
 
-    /** JetStream as it comes, which forces every two minutes, and told to force always. */
+    /**
+     * Adds JetStream twice: with its default of a force every two minutes, and with a force for
+     * every message.
+     */
     void jetStream() throws Exception {
         Optional<Path> binary = NatsServer.binary();
         if (binary.isEmpty()) {

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A client of RabbitMQ, whose server is to be started before. */
 public interface RabbitQueues {
 
-    /** Loads it; empty if it cannot be had. */
+    /** Loads it; empty if it is unavailable. */
     static Optional<RabbitQueues> load(Path root) throws Exception {
         String adapters = "io.mpreg.bench.queue.rabbitmq";
         Optional<ClassLoader> loader = new PeerLibrary(root, "rabbitmq").load(adapters);

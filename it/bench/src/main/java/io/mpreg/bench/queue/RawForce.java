@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
-/** Blocks of 4 KiB written over ones that were there before, each forced: the least there is. */
+/** The baseline of a durable write: overwrites a block of 4 KiB and forces it. */
 final class RawForce implements BlockingSender {
 
     private static final int BLOCK = 4096;
@@ -34,7 +34,7 @@ final class RawForce implements BlockingSender {
         at = (at + 1) % BLOCKS;
     }
 
-    /** How long one takes, in nanoseconds; the median of some. */
+    /** Returns the median time of a force in nanoseconds. */
     static int nanos(Path folder) throws IOException {
         Path file = folder.resolve("probe");
         try (RawForce probe = new RawForce(file)) {

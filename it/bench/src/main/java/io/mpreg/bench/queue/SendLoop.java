@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends as fast as confirmations come, and keeps the consumer so close behind that no broker has to
- * push messages out of its memory.
+ * Sends as fast as confirmations arrive, and limits the consumer's lag so that no broker has to
+ * page messages out.
  */
 final class SendLoop {
 
@@ -20,10 +20,7 @@ final class SendLoop {
     private final Window window;
     private long sent;
 
-    /**
-     * @param acknowledged counts what the consumer of the broker acknowledges
-     * @param inFlight how many messages may be unconfirmed
-     */
+    /** Creates a loop with at most {@code inFlight} unconfirmed messages. */
     SendLoop(Broker broker, AtomicLong acknowledged, int inFlight) {
         this.broker = broker;
         this.acknowledged = acknowledged;

@@ -3,7 +3,7 @@ package io.mpreg.bench.queue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Lets only so many messages be sent and not confirmed at a time. */
+/** A limit on the number of unconfirmed messages. */
 final class Window implements Broker.Confirmation {
 
     private static final long LIMIT_S = 60;

@@ -31,10 +31,10 @@ public final class RedeployWorkload implements Workload {
     private static final int PORT = 9280;
     private static final String WITNESS = "io.mpreg.engine.node.LocalNode";
 
-    /** The node's own, and those of the last nodes, which servers let go of somewhat later. */
+    /** The running node's loader, plus recent ones that servers release with a delay. */
     private static final int MOST_LOADERS = 4;
 
-    /** How long a client waits for the node to be back. */
+    /** The time that a client waits for the redeployed node. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Servers servers;

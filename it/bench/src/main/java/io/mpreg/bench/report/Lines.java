@@ -21,17 +21,17 @@ public final class Lines {
         this.workload = workload;
     }
 
-    /** Says how far the measurement is. */
+    /** Prints a progress message. */
     public void progress(String text) {
         progress.println(workload + ": " + text);
     }
 
-    /** Prints what was measured of MPREG. */
+    /** Prints a result of MPREG. */
     public void result(String metric, Series series, Map<String, ?> settings) {
         result("mpreg", null, metric, series, settings);
     }
 
-    /** Prints what was measured of a peer in the same run. */
+    /** Prints a result of a peer. */
     public void peer(String peer, String metric, Series series, Map<String, ?> settings) {
         result(peer, peer, metric, series, settings);
     }
@@ -57,7 +57,7 @@ public final class Lines {
         ratio(metric, peer, mpreg, other, target, Map.of());
     }
 
-    /** The same for one of several settings. */
+    /** Prints a ratio for one of several settings. */
     public void ratio(
             String metric,
             String peer,

@@ -23,7 +23,7 @@ public final class Series {
         return rounds.get(rounds.size() - 1);
     }
 
-    /** This one divided by another, round by round. */
+    /** Divides this series by another, round by round. */
     public Series over(Series other) {
         Series ratios = new Series();
         for (int i = 0; i < Math.min(rounds(), other.rounds()); i++) {
@@ -36,7 +36,6 @@ public final class Series {
         return rounds.size();
     }
 
-    /** All together. */
     public double sum() {
         return rounds.stream().mapToDouble(Double::doubleValue).sum();
     }
@@ -49,7 +48,6 @@ public final class Series {
         return Collections.max(rounds);
     }
 
-    /** The value in the middle; the mean of the two in the middle if their number is even. */
     public double median() {
         List<Double> sorted = new ArrayList<>(rounds);
         Collections.sort(sorted);

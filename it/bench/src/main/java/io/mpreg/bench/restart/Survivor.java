@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A client that registers a subscription, a consumer and a function once, and never looks after
- * them again; and one that sends, one message after the other, until each is confirmed.
+ * Two clients that outlive server restarts. One registers a subscription, a consumer and a function
+ * once; the other sends each message until it is confirmed.
  */
 final class Survivor implements AutoCloseable {
 
@@ -83,7 +83,9 @@ final class Survivor implements AutoCloseable {
         }
     }
 
-    /* Lost connections leave it open whether the node has the message: so once more, as the same. */
+    /*
+     * After a lost connection the outcome is unknown, so the same message is sent again.
+     */
     private boolean confirmed(int number) {
         try {
             other.queues().send(QUEUE, QueueMessage.of(number).dedupeId("n" + number));
@@ -97,9 +99,9 @@ final class Survivor implements AutoCloseable {
     }
 
     /**
-     * Whether subscription, consumer and function work, with the number of a round.
+     * Checks that subscription, consumer and function work.
      *
-     * @throws IllegalStateException if one of them does not within some minutes
+     * @throws IllegalStateException if one of them does not work within a few minutes
      */
     void assertWorks(int round) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -142,7 +144,8 @@ final class Survivor implements AutoCloseable {
     }
 
     /**
-     * Stops sending, and waits for what is under way; returns what was confirmed and never came.
+     * Stops sending, waits for messages in flight, and returns the number of confirmed messages
+     * that never arrived.
      */
     long lost() throws InterruptedException {
         over = true;
@@ -164,17 +167,17 @@ final class Survivor implements AutoCloseable {
         return missing;
     }
 
-    /** How many sends were confirmed. */
+    /** Returns the number of confirmed sends. */
     long sent() {
         return confirmed.get();
     }
 
-    /** How often a message was sent once more, because a connection was lost. */
+    /** Returns the number of sends repeated after a lost connection. */
     long repeated() {
         return repeated.get();
     }
 
-    /** How many deliveries were not the first of their message. */
+    /** Returns the number of redeliveries. */
     long again() {
         return taken.values().stream().mapToLong(times -> times.get() - 1L).sum();
     }

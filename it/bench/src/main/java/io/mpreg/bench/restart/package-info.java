@@ -1,4 +1,7 @@
-/** What a client notices of a server that is killed and started again: nothing but the time. */
+/**
+ * The check {@code restart}: clients must recover by themselves when their server is killed and
+ * restarted.
+ */
 @NullMarked
 package io.mpreg.bench.restart;
 

@@ -17,8 +17,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * How long it takes to find everyone for a message: with a kept route, and without. A topic without
- * a kept route is one that has not been asked for yet.
+ * The time to route a message, with a cached route and for a topic that was never routed before.
  */
 public final class RouterWorkload implements Workload {
 

@@ -3,11 +3,7 @@ package io.mpreg.bench.router;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 
-/**
- * Someone who is filed in the router.
- *
- * @param id its id
- */
+/** A subscriber registered in the router. */
 record Subscriber(String id) implements Interest {
 
     @Override

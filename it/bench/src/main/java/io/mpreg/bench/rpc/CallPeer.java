@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Something of another maker that carries calls over TCP. */
+/** A third-party system that carries calls over TCP. */
 public interface CallPeer extends AutoCloseable {
 
-    /** A clustered event bus of Vert.x, not started yet; empty if it cannot be had. */
+    /** A clustered event bus of Vert.x, not started yet; empty if it is unavailable. */
     static Optional<CallPeer> vertx(Path root) throws Exception {
         Optional<Class<?>> type = load(root, "vertx", "ClusteredBus");
         return type.isEmpty()
@@ -17,7 +17,7 @@ public interface CallPeer extends AutoCloseable {
                 : Optional.of((CallPeer) type.get().getConstructor().newInstance());
     }
 
-    /** A client of the RabbitMQ at a port, not started yet; empty if it cannot be had. */
+    /** A client of the RabbitMQ at a port, not started yet; empty if it is unavailable. */
     static Optional<CallPeer> rabbitMq(Path root, int port) throws Exception {
         Optional<Class<?>> type = load(root, "rabbitmq", "DirectReplies");
         return type.isEmpty()
@@ -37,7 +37,7 @@ public interface CallPeer extends AutoCloseable {
     }
 
     /**
-     * Starts it, with somebody who answers every call with its argument.
+     * Starts the peer with an echo provider.
      *
      * @param bytes the length of an argument
      */
@@ -46,7 +46,7 @@ public interface CallPeer extends AutoCloseable {
     /** Calls once. */
     CompletionStage<?> call();
 
-    /** How it is set, for the results. */
+    /** Returns the settings to print with the results. */
     Map<String, Object> settings();
 
     @Override

@@ -4,13 +4,13 @@ import io.mpreg.bench.report.Series;
 import java.util.Map;
 
 /**
- * What is measured, and what came out.
+ * A measured system and its results.
  *
- * @param name how results call it
- * @param callee what is called
- * @param settings how it is set, beyond what is the same for all
- * @param latency the median time of a call by one caller, in microseconds, per round
- * @param throughput calls a second by many callers, per round
+ * @param name the name in the results
+ * @param callee the target of the calls
+ * @param settings settings specific to this system
+ * @param latency the median latency of one caller in each round, in microseconds
+ * @param throughput the calls per second of many callers in each round
  */
 record CallSubject(
         String name,

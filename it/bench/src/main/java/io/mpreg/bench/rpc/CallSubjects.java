@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Those who take part in a measurement, each with a provider that answers and a caller. */
+/** The systems of one measurement, each with a provider and a caller. */
 final class CallSubjects implements AutoCloseable {
 
     private static final String FUNCTION = "bench.echo";
@@ -33,9 +33,7 @@ final class CallSubjects implements AutoCloseable {
     private final List<CallSubject> subjects = new ArrayList<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /**
-     * @param bytes the length of an argument and a result
-     */
+    /** Prepares for arguments and results of the given length. */
     CallSubjects(Options options, Lines lines, int bytes) {
         this.options = options;
         this.lines = lines;

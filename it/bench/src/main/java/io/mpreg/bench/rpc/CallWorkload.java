@@ -15,8 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Calls of a function that another connection provides, over WebSocket: how long one takes, and how
- * many many callers make.
+ * Latency and throughput of calls over WebSocket to a function that another connection provides.
  */
 public final class CallWorkload implements Workload {
 

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Callers of something that answers later, whatever it is. */
+/** Load generators for asynchronous calls. */
 final class Callers {
 
     private static final double NANOS_PER_MICRO = 1e3;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long PATIENCE_S = 30;
 
-    /** Something that can be called. */
+    /** The target of the calls. */
     @FunctionalInterface
     interface Callee {
         CompletionStage<?> call();
@@ -23,7 +23,7 @@ final class Callers {
 
     private Callers() {}
 
-    /** The median time in microseconds of one call after the other. */
+    /** Returns the median latency of sequential calls in microseconds. */
     static double latency(Callee callee, int calls)
             throws InterruptedException, ExecutionException, TimeoutException {
         long[] nanos = new long[calls];
@@ -36,7 +36,7 @@ final class Callers {
         return nanos[calls / 2] / NANOS_PER_MICRO;
     }
 
-    /** Calls a second by so many callers, each of which calls again when it is answered. */
+    /** Returns the calls per second of concurrent callers, each with one call in flight. */
     static double throughput(Callee callee, int callers, double seconds)
             throws InterruptedException, ExecutionException, TimeoutException {
         LongAdder answered = new LongAdder();

@@ -56,7 +56,7 @@ final class GraphNode implements AutoCloseable {
         return client;
     }
 
-    /** Where functions run. */
+    /** Returns the executor of the functions. */
     ExecutorService workers() {
         return workers;
     }

@@ -14,12 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How long a graph of functions takes that each block a thread for some milliseconds, compared with
- * its critical path and with the same functions run level by level.
+ * The duration of a graph of blocking functions, compared with its critical path and with a run
+ * level by level.
  *
- * <p>The critical path is that of the times that the functions took in the same run, so that the
- * accuracy of the machine's sleep counts for neither side. The run level by level uses the same
- * threads directly and nothing else, so it is as fast as one with a barrier can be.
+ * <p>The critical path uses the durations measured in the same run, so the accuracy of sleeping
+ * favours neither side. The run level by level uses the same threads directly, so it is the best
+ * case for a scheduler with barriers.
  */
 public final class GraphWorkload implements Workload {
 

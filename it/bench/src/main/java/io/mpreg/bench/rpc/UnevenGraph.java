@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Ten tasks in four levels, each level with short tasks and a long one, the long ones not in one
- * line: what waits for a whole level waits for tasks that it does not need.
+ * Ten tasks in four levels. Each level has one long task, and the long tasks are not on one path,
+ * so a barrier after each level wastes time.
  *
- * @param tasks by name, each after those that it needs
+ * @param tasks the tasks by name, in dependency order
  */
 record UnevenGraph(Map<String, Task> tasks) {
 
@@ -89,11 +89,7 @@ record UnevenGraph(Map<String, Task> tasks) {
         return levels;
     }
 
-    /**
-     * How long the longest line of tasks takes.
-     *
-     * @param times how long each task took
-     */
+    /** Returns the length of the critical path for the given task durations. */
     double criticalPath(Map<String, Double> times) {
         Map<String, Double> ends = new LinkedHashMap<>();
         tasks.forEach(

@@ -1,6 +1,6 @@
 package io.mpreg.bench.server;
 
-/** What can be deployed on a server. */
+/** The applications that a test server can run. */
 public enum Application {
     /** MPREG itself. */
     MPREG,

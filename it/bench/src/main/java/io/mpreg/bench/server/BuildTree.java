@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a build leaves what servers are made of.
+ * The locations of build outputs.
  *
  * @param root the project's root folder
  */
@@ -44,7 +44,7 @@ public record BuildTree(Path root) {
         return only(root.resolve("mpreg-api/target"), "mpreg-api-[0-9.]*(-SNAPSHOT)?\\.jar");
     }
 
-    /** Where running servers live. */
+    /** Returns the parent folder of running servers. */
     Path servers() {
         return root.resolve("it/bench/target/servers");
     }

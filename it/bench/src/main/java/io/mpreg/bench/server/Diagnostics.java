@@ -43,7 +43,7 @@ public final class Diagnostics {
         throw new IOException("the class histogram of process " + pid + " has no total");
     }
 
-    /** How much of the processors' time it has used. */
+    /** Returns the processor time of the process. */
     public long processorNanos() {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
@@ -51,7 +51,7 @@ public final class Diagnostics {
                 .toNanos();
     }
 
-    /** For how long collections of garbage have stopped everything, in milliseconds. */
+    /** Returns the total of garbage collection pauses. */
     public double pausedMillis() throws IOException, InterruptedException {
         double ticks = 0;
         double perSecond = 1;
@@ -69,7 +69,6 @@ public final class Diagnostics {
         return ticks * MILLIS / perSecond;
     }
 
-    /** How many threads there are. */
     public long threads() throws IOException, InterruptedException {
         return jcmd("Thread.print").stream().filter(line -> line.startsWith("\"")).count();
     }
@@ -86,9 +85,9 @@ public final class Diagnostics {
     }
 
     /**
-     * By how many class loaders a class is loaded, after a full collection.
+     * Returns the number of class loaders that have loaded a class, after a full collection.
      *
-     * @throws IOException if by none: the class has another name then
+     * @throws IOException if there is none, which means that the name is wrong
      */
     public long copiesOf(String className) throws IOException, InterruptedException {
         jcmd("GC.run");
@@ -102,7 +101,7 @@ public final class Diagnostics {
         return copies;
     }
 
-    /** How many files and sockets are open; -1 where the system does not tell. */
+    /** Returns the number of open files and sockets, or -1 if it is unknown. */
     public long openFiles() throws IOException {
         Path open = Path.of("/proc", Long.toString(pid), "fd");
         if (!Files.isDirectory(open)) {

@@ -2,7 +2,7 @@ package io.mpreg.bench.server;
 
 import java.io.IOException;
 
-/** Knows how to start one product. */
+/** The start procedure of one application server. */
 interface Launcher {
 
     /** Lays out the server's folder and starts its process; does not wait until it is ready. */

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 /**
  * A server to be started.
  *
- * @param product which one
+ * @param product the application server
  * @param node the node's id
- * @param cluster its cluster
- * @param port where it answers HTTP
- * @param folder where it lives; made anew
- * @param data where the node keeps its data
+ * @param cluster the cluster's id
+ * @param port the HTTP port
+ * @param folder the server's folder, which is recreated
+ * @param data the node's data folder
  * @param settings configuration of MPREG by key
- * @param applications what is deployed on it; nothing for a bare server
+ * @param applications the deployments; empty for a bare server
  */
 public record NodeSpec(
         Product product,
@@ -39,7 +39,7 @@ public record NodeSpec(
         return "http://127.0.0.1:" + port;
     }
 
-    /** Where clients connect. */
+    /** Returns the URL for clients. */
     public String webSocket() {
         return "ws://127.0.0.1:" + port + "/mpreg/ws";
     }

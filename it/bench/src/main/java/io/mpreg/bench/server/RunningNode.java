@@ -10,17 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * A server that was started.
- *
- * @param spec what was asked for
- * @param pid its process
- */
+/** A started server and its process id. */
 public record RunningNode(NodeSpec spec, long pid) {
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(45);
 
-    /** The line that tells programs about it. */
+    /** Returns the {@code NODE} line for scripts. */
     String line() {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("node", spec.node());

@@ -33,7 +33,7 @@ public final class Servers {
         return tree.servers().resolve(node);
     }
 
-    /** The same, made anew. */
+    /** Returns the folder of a node, emptied. */
     public Path fresh(String node) throws IOException {
         Path folder = folder(node);
         Folders.remove(folder);
@@ -150,7 +150,9 @@ public final class Servers {
         Files.write(record(), lines);
     }
 
-    /* Numbers of processes are used again, so the time of the start has to be the same as well. */
+    /*
+     * Process ids are reused, so the start time has to match as well.
+     */
     private static Optional<ProcessHandle> running(String line) {
         String[] parts = line.split(" ", 2);
         return ProcessHandle.of(Long.parseLong(parts[0]))

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A publisher at a steady rate and a subscriber that reads all of it, on two connections; how long
- * each message took from the one to the other, in the order of arrival.
+ * A steady publisher and a subscriber that keeps up, on two connections, with the latency of each
+ * message.
  */
 final class MeasuredSubscriber implements AutoCloseable {
 
@@ -44,9 +44,9 @@ final class MeasuredSubscriber implements AutoCloseable {
     }
 
     /**
-     * Sends messages and waits until all have come or gone.
+     * Sends messages and waits for them.
      *
-     * @return how many did not come, of those that the node took
+     * @return the number of accepted messages that did not arrive
      */
     int send(int messages, int perSecond) throws InterruptedException {
         nanos = new long[messages];
@@ -80,17 +80,17 @@ final class MeasuredSubscriber implements AutoCloseable {
         return messages - heard.get() - (refused.get() - before);
     }
 
-    /** How many messages the node did not take. */
+    /** Returns the number of refused publications. */
     int refused() {
         return refused.get();
     }
 
-    /** How many messages subscribers did not get because they were slow, the deaf ones included. */
+    /** Returns the number of messages dropped for all slow subscribers. */
     long dropped() {
         return ((Number) publisher.monitor().metrics().get("pubsub.dropped.oldest")).longValue();
     }
 
-    /** The milliseconds within which a share of the last messages had come. */
+    /** Returns a latency percentile of the last round in milliseconds. */
     double percentileMs(double share) {
         long[] sorted = Arrays.copyOf(nanos, Math.min(heard.get(), nanos.length));
         Arrays.sort(sorted);

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Those beside the subscriber whose messages are timed, and what it was like beside them.
+ * The subscribers beside the measured one, and the measurements taken with them.
  *
- * <p><b>Threads.</b> Belongs to the thread that measures.
+ * <p><b>Threads.</b> Confined to the measuring thread.
  */
 final class OtherSubscribers {
 
@@ -30,11 +30,7 @@ final class OtherSubscribers {
     private final Series collecting = new Series();
     private int cutOff;
 
-    /**
-     * @param name how the results call it
-     * @param count how many there are
-     * @param deaf whether they read nothing
-     */
+    /** Describes {@code count} subscribers, which never read if {@code deaf} is set. */
     OtherSubscribers(String name, int count, boolean deaf) {
         this.name = name;
         this.count = count;
@@ -88,7 +84,7 @@ final class OtherSubscribers {
         }
     }
 
-    /** How often the node has cut one of them off. */
+    /** Returns the number of disconnects by the node. */
     int cutOff() {
         return cutOff;
     }

@@ -26,9 +26,7 @@ final class RawSubscriber implements AutoCloseable {
     private volatile boolean closed;
     private volatile Connection ears;
 
-    /**
-     * @param deaf whether it reads nothing
-     */
+    /** Creates a subscriber, which never reads if {@code deaf} is set. */
     RawSubscriber(HttpClient http, String node, String pattern, boolean deaf) {
         this.http = http;
         this.node = URI.create(node);
@@ -37,7 +35,7 @@ final class RawSubscriber implements AutoCloseable {
         this.ears = connect();
     }
 
-    /** How often the node has cut it off. */
+    /** Returns the number of disconnects by the node. */
     int cutOff() {
         return cutOff.get();
     }
@@ -56,10 +54,10 @@ final class RawSubscriber implements AutoCloseable {
         return made;
     }
 
-    /** Looks whether it was cut off, and comes back if it was. */
+    /** Reconnects if the node has closed the connection. */
     void comeBack() {
         Connection now = ears;
-        // Who does not read does not see the end either; sending shows it.
+        // A client that does not read only notices the close when it sends.
         boolean over = now.socket.isOutputClosed();
         if (!over) {
             try {
@@ -83,9 +81,7 @@ final class RawSubscriber implements AutoCloseable {
         ears.socket.abort();
     }
 
-    /**
-     * One connection: it hears the replies to its two requests; after that nothing if it is deaf.
-     */
+    /** One connection. A deaf one stops reading after the replies to its two requests. */
     private static final class Connection implements WebSocket.Listener {
 
         private volatile WebSocket socket;

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Subscribers that never read beside one that does: an hour of a thousand messages a second, told
- * faster. What the one that reads notices, and what the node's heap holds; without them, with them,
- * and with as many that do read, in turns.
+ * The effect of subscribers that never read on the latency of another subscriber and on the heap.
+ * An hour of traffic at a thousand messages per second is sent at a higher rate: alone, beside such
+ * subscribers, and beside as many that read.
  */
 public final class SlowWorkload implements Workload {
 
@@ -65,7 +65,7 @@ public final class SlowWorkload implements Workload {
         try (MeasuredSubscriber healthy = new MeasuredSubscriber(node.spec().webSocket())) {
             lines.progress("warming up");
             lostWarmingUp = healthy.send(messages, rate);
-            // Also what the node does for those who do not read has to be compiled.
+            // Also warm up the code for subscribers that do not read.
             for (OtherSubscribers company : companies(deaf)) {
                 lostWarmingUp += company.round(node, healthy, messages / 4, rate);
             }

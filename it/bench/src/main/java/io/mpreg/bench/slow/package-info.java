@@ -1,4 +1,4 @@
-/** A subscriber that never reads, and what everybody else notices of it. */
+/** The workload {@code slow-subscriber}: the effect of a subscriber that never reads. */
 @NullMarked
 package io.mpreg.bench.slow;
 

@@ -21,9 +21,7 @@ public final class Corpus {
     private final String[] subscribers = new String[SUBSCRIBERS];
     private final Set<Long> known = new HashSet<>();
 
-    /**
-     * @param words how many different segments there are at each place
-     */
+    /** Creates a corpus with {@code words} different segments at each position. */
     public Corpus(long seed, int words) {
         this.random = new SplittableRandom(seed);
         this.words = new String[6][words];
@@ -37,7 +35,7 @@ public final class Corpus {
         }
     }
 
-    /** From three to some ten characters. */
+    /** Returns a word of three to about ten characters. */
     private String word(int place, int number) {
         String tail = Integer.toString(number, 36);
         return (char) ('a' + place) + "wxyzuvrst".substring(0, random.nextInt(8)) + "-" + tail;

@@ -3,17 +3,14 @@ package io.mpreg.bench.topics;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What the JVM says about its heap, and the calling thread's time and garbage. */
+/** Readings of the heap, and of the calling thread's processor time and allocation. */
 public final class JvmMeter {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private JvmMeter() {}
 
-    /**
-     * Nanoseconds that the calling thread has run for: unlike the clock on the wall, these do not
-     * pass while something else on the machine has the processor.
-     */
+    /** Returns the calling thread's processor time in nanoseconds. */
     public static long ran() {
         return THREADS.getCurrentThreadCpuTime();
     }

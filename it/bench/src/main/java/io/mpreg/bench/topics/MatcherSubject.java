@@ -48,7 +48,9 @@ final class MatcherSubject {
         return found / (double) lookups;
     }
 
-    /** Looks topics up for some time, then as texts, then some more with a clock at each. */
+    /**
+     * Measures the throughput for parsed topics and for text, then the latency of single lookups.
+     */
     void round(long millis, int timed, boolean counts) throws Throwable {
         long garbageBefore = JvmMeter.allocated();
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);

@@ -12,12 +12,12 @@ public interface TopicIndex {
     /** A topic of our grammar in its own form. */
     Object topic(String topic);
 
-    /** Files a subscriber under a pattern. */
+    /** Registers a subscriber under a pattern. */
     void add(Object pattern, String subscriber) throws Throwable;
 
-    /** Takes it out again. */
+    /** Removes a subscriber from a pattern. */
     void remove(Object pattern, String subscriber) throws Throwable;
 
-    /** How many subscribers a topic has. */
+    /** Returns the number of subscribers of a topic. */
     int match(Object topic) throws Throwable;
 }

@@ -54,7 +54,7 @@ public final class TopicsWorkload implements Workload {
         corpus.forget();
         List<String> topics = corpus.topics(patterns, options.number("topics", 200_000));
         try {
-            // What its classes need of the heap is not for each pattern.
+            // Load the classes first, so that they do not count as heap of the patterns.
             TopicIndex first = new MpregIndex();
             first.add(first.pattern("a.*.b.#"), corpus.subscriber(0));
             List<MatcherSubject> subjects = new ArrayList<>();
@@ -133,7 +133,7 @@ public final class TopicsWorkload implements Workload {
         }
     }
 
-    /** The matcher of a peer; empty if it cannot be had. */
+    /** The matcher of a peer; empty if it is unavailable. */
     private Optional<TopicIndex> index(String peer) throws Exception {
         PeerLibrary library = new PeerLibrary(root, peer);
         String adapters = "io.mpreg.bench.topics." + peer;

@@ -8,8 +8,8 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 
 /**
- * Artemis in this process, without persistence; the rest as its manual has it for throughput: no
- * delivery on the thread that reads.
+ * Embedded Artemis without persistence and, as its manual advises for throughput, without direct
+ * delivery.
  */
 public final class ArtemisTopics implements TopicPeer {
 

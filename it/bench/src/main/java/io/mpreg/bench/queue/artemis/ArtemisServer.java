@@ -11,8 +11,8 @@ import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 
 /**
- * Artemis in this process: NIO journal, forced before what is not in a transaction is confirmed;
- * else its defaults.
+ * Embedded Artemis with the NIO journal, which is forced before non-transactional sends are
+ * confirmed.
  */
 public final class ArtemisServer implements EmbeddedBroker {
 
@@ -28,7 +28,8 @@ public final class ArtemisServer implements EmbeddedBroker {
                         .setSecurityEnabled(false)
                         .setJMXManagementEnabled(false)
                         .setJournalType(JournalType.NIO)
-                        // As "artemis create" has it, which measures the disk; 3.3 ms otherwise.
+                        // Use the measured force time, as "artemis create" does; the default is 3.3
+                        // ms.
                         .setJournalBufferTimeout_NIO(forceNanos)
                         .setJournalSyncNonTransactional(true)
                         .setJournalSyncTransactional(true)
