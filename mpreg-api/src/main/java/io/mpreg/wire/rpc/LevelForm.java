@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LevelForm {
 
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
     private static final int ENTRY = 4;
 
-    private long results = MOST_BYTES;
-    private long accumulated = MOST_BYTES;
+    private long results = MAX_BYTES;
+    private long accumulated = MAX_BYTES;
 
     /** The object of the next level. */
     public Map<String, @Nullable Object> of(LevelResult level) {

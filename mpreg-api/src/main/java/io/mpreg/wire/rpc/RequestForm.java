@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 public final class RequestForm {
 
     private final ValueCodec codec;
-    private final Arguments arguments;
+    private final ArgumentForm arguments;
 
     /**
      * @param codec encodes the arguments
      */
     public RequestForm(ValueCodec codec) {
         this.codec = codec;
-        this.arguments = new Arguments(codec);
+        this.arguments = new ArgumentForm(codec);
     }
 
     /** The object of a request; what has its default is left out. */
@@ -86,8 +86,8 @@ public final class RequestForm {
                         && command.targetCluster().isEmpty()
                         && command.timeout().isEmpty()
                         && command.after().isEmpty()
-                        && !Arguments.refer(command.args())
-                        && !Arguments.refer(command.kwargs().values());
+                        && !ArgumentForm.refer(command.args())
+                        && !ArgumentForm.refer(command.kwargs().values());
         return simple
                 ? Optional.of(
                         new CallForm.Call(

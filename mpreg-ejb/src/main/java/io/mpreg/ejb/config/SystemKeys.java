@@ -8,8 +8,8 @@ import io.mpreg.engine.monitor.Level;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.PubSubSettings;
 import io.mpreg.engine.route.RouterSettings;
-import io.mpreg.engine.rpc.DurableSettings;
-import io.mpreg.engine.rpc.RpcSettings;
+import io.mpreg.engine.rpc.spi.DurableSettings;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -73,7 +73,7 @@ final class SystemKeys {
                         "mpreg.rpc.durable-time",
                         preset.lifetime(),
                         SHORT,
-                        DurableSettings.LONGEST),
+                        DurableSettings.MAX_LIFETIME),
                 keys.duration("mpreg.rpc.durable-result-time", preset.resultTime(), SHORT, YEAR));
     }
 

@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.Reservation;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.ResultCache;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.wire.json.CanonicalJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

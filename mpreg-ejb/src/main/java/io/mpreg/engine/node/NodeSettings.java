@@ -7,7 +7,7 @@ import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngineSettings;
 import io.mpreg.engine.route.RouterSettings;
-import io.mpreg.engine.rpc.RpcSettings;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.session.SessionSettings;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -125,7 +125,7 @@ final class Systems implements AutoCloseable {
                             new ClientContext(
                                     Caller.NODE, Codecs.plain(), gate, platform.workers())));
             if (settings.cache().triggers().stream().anyMatch(Trigger::isOfCommands)) {
-                rpc.tellCommands();
+                rpc.publishCommandEnds();
             }
             exchange.keepPublicationsIn(queues::existing);
             JournalGauges.register(monitor, store);

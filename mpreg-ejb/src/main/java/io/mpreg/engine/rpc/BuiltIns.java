@@ -8,6 +8,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.engine.rpc.graph.PayloadTrees;
+import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.json.Json;
@@ -29,12 +31,12 @@ final class BuiltIns {
     private final NodeInfo node;
     private final Platform platform;
 
-    BuiltIns(Host host) {
+    BuiltIns(RpcHost host) {
         this.node = host.node();
         this.platform = host.platform();
     }
 
-    void register(Registry registry) {
+    void register(ClientFunctions registry) {
         add(registry, "echo", "Gives its argument back.", this::echo);
         add(registry, "echos", "Gives all its arguments back as a list.", this::echos);
         add(registry, "sleep", "Waits so many milliseconds and returns them.", this::sleep);
@@ -45,7 +47,7 @@ final class BuiltIns {
     }
 
     private static void add(
-            Registry registry, String name, String description, FunctionHandler handler) {
+            ClientFunctions registry, String name, String description, FunctionHandler handler) {
         registry.register(
                 FunctionSpec.named("mpreg." + name)
                         .description(description)
@@ -64,7 +66,7 @@ final class BuiltIns {
     }
 
     private Object echos(RpcContext call) {
-        return call.args().stream().map(arg -> Trees.leaf(arg.payload())).toList();
+        return call.args().stream().map(arg -> PayloadTrees.leaf(arg.payload())).toList();
     }
 
     private CompletionStage<Object> sleep(RpcContext call) {
@@ -129,7 +131,7 @@ final class BuiltIns {
 
     private Object merge(RpcContext call) {
         Map<String, Object> merged = new LinkedHashMap<>();
-        call.kwargs().forEach((name, arg) -> merged.put(name, Trees.leaf(arg.payload())));
+        call.kwargs().forEach((name, arg) -> merged.put(name, PayloadTrees.leaf(arg.payload())));
         return Payload.json(Json.write(merged));
     }
 }

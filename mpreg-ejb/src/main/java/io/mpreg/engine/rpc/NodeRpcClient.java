@@ -17,6 +17,12 @@ import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.durable.DurableCalls;
+import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.run.OpenRequest;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.run.RequestFailures;
+import io.mpreg.engine.rpc.run.RequestInspector;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -37,18 +43,18 @@ final class NodeRpcClient implements RpcClient {
 
     private static final String SINGLE = "call";
 
-    private final Requests requests;
-    private final Registry registry;
+    private final OpenRequests requests;
+    private final ClientFunctions registry;
     private final Providers providers;
-    private final Insight insight;
+    private final RequestInspector insight;
     private final Supplier<DurableCalls> durable;
     private final ClientContext context;
 
     NodeRpcClient(
-            Requests requests,
-            Registry registry,
+            OpenRequests requests,
+            ClientFunctions registry,
             Providers providers,
-            Insight insight,
+            RequestInspector insight,
             Supplier<DurableCalls> durable,
             ClientContext context) {
         this.requests = requests;
@@ -78,7 +84,7 @@ final class NodeRpcClient implements RpcClient {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
             return await(durable.get().execute(request, context), () -> {});
         }
-        Running execution = requests.accept(request, context);
+        OpenRequest execution = requests.accept(request, context);
         return await(
                 execution.result(), () -> execution.cancel("the calling thread was interrupted"));
     }
@@ -95,7 +101,7 @@ final class NodeRpcClient implements RpcClient {
                     Map.of(),
                     e);
         } catch (ExecutionException e) {
-            throw Causes.typed(Objects.requireNonNull(e.getCause()));
+            throw RequestFailures.typed(Objects.requireNonNull(e.getCause()));
         }
     }
 
@@ -108,7 +114,7 @@ final class NodeRpcClient implements RpcClient {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
             return handed(() -> durable.get().execute(request, context), answer);
         }
-        Running execution;
+        OpenRequest execution;
         try {
             execution = requests.accept(request, context);
         } catch (MpregException e) {
@@ -124,9 +130,9 @@ final class NodeRpcClient implements RpcClient {
     /** What the caller gets; giving it up gives the request up. */
     private static final class Answered<T> extends CompletableFuture<T> {
 
-        private final Running execution;
+        private final OpenRequest execution;
 
-        Answered(Running execution) {
+        Answered(OpenRequest execution) {
             this.execution = execution;
         }
 
@@ -203,7 +209,7 @@ final class NodeRpcClient implements RpcClient {
             @Nullable T result,
             @Nullable Throwable error) {
         if (result == null) {
-            answered.completeExceptionally(Causes.typed(Objects.requireNonNull(error)));
+            answered.completeExceptionally(RequestFailures.typed(Objects.requireNonNull(error)));
             return;
         }
         R value;

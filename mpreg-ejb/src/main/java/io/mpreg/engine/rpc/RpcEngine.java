@@ -13,6 +13,25 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.durable.DurableCalls;
+import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.provider.ProviderSelector;
+import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.provider.Relay;
+import io.mpreg.engine.rpc.run.CallTimeouts;
+import io.mpreg.engine.rpc.run.CommandDetails;
+import io.mpreg.engine.rpc.run.FunctionMeters;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.run.RecentProgress;
+import io.mpreg.engine.rpc.run.RequestInspector;
+import io.mpreg.engine.rpc.run.RequestServices;
+import io.mpreg.engine.rpc.run.Results;
+import io.mpreg.engine.rpc.spi.QueueVisitor;
+import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
@@ -32,14 +51,14 @@ import java.util.random.RandomGenerator;
  */
 public final class RpcEngine implements AutoCloseable {
 
-    private final Host host;
+    private final RpcHost host;
     private final Providers providers;
-    private final EventDesk desk;
+    private final EventWaitRegistry waits;
     private final Results results = new Results();
-    private final Requests requests;
-    private final Insight insight;
+    private final OpenRequests requests;
+    private final RequestInspector insight;
     private final ClientContext own;
-    private final TopicCalls topics;
+    private final TopicTriggers topics;
     private volatile DurableCalls durable = DurableCalls.NONE;
 
     public RpcEngine(
@@ -102,7 +121,7 @@ public final class RpcEngine implements AutoCloseable {
             RandomGenerator random) {
         providers = new Providers(router);
         host =
-                new Host(
+                new RpcHost(
                         settings,
                         node,
                         platform,
@@ -113,36 +132,36 @@ public final class RpcEngine implements AutoCloseable {
                         memory.account("rpc"),
                         memory.account("rpc keys", bytes -> providers.sweep()),
                         new Relay());
-        desk = new EventDesk(host);
-        ProgressBoard board = new ProgressBoard();
-        Analytics analytics = new Analytics();
+        waits = new EventWaitRegistry(host);
+        RecentProgress board = new RecentProgress();
+        FunctionMeters analytics = new FunctionMeters();
         requests =
-                new Requests(
-                        new Services(
+                new OpenRequests(
+                        new RequestServices(
                                 host,
-                                new ProviderChoice(router, node, providers, random),
+                                new ProviderSelector(router, node, providers, random),
                                 analytics,
-                                desk,
+                                waits,
                                 board,
                                 results,
-                                new Timeouts(platform.timers(), platform.clock()),
+                                new CallTimeouts(platform.timers(), platform.clock()),
                                 new CommandDetails()));
-        insight = new Insight(platform.clock(), requests, analytics, board);
+        insight = new RequestInspector(platform.clock(), requests, analytics, board);
         own =
                 new ClientContext(
                         Caller.NODE,
                         new TreeCodec(),
                         new Gate(new GateSettings(Integer.MAX_VALUE)),
                         platform.workers());
-        topics = new TopicCalls(host, requests, () -> durable, own);
-        new BuiltIns(host).register(new Registry(host, requests, providers, topics, own));
+        topics = new TopicTriggers(host, requests, () -> durable, own);
+        new BuiltIns(host).register(new ClientFunctions(host, requests, providers, topics, own));
     }
 
     /** RPC on behalf of one client; what it registers counts as one provider's. */
     public RpcClient client(ClientContext context) {
         return new NodeRpcClient(
                 requests,
-                new Registry(host, requests, providers, topics, context),
+                new ClientFunctions(host, requests, providers, topics, context),
                 providers,
                 insight,
                 () -> durable,
@@ -172,8 +191,8 @@ public final class RpcEngine implements AutoCloseable {
     }
 
     /** Publishes the end of every command from now on, also of requests without progress. */
-    public void tellCommands() {
-        desk.tellCommands();
+    public void publishCommandEnds() {
+        waits.publishCommandEnds();
     }
 
     /** How the calls of each function went, those that took the most time first. */
@@ -193,7 +212,7 @@ public final class RpcEngine implements AutoCloseable {
 
     /** How many events commands wait for. */
     public int awaitedEvents() {
-        return desk.waiting();
+        return waits.waiting();
     }
 
     /** How many invocations found their provider full. */

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import java.lang.reflect.Type;
@@ -15,7 +16,7 @@ final class TreeCodec implements ValueCodec {
 
     @Override
     public Payload encode(@Nullable Object value) {
-        return value instanceof Payload payload ? payload : Trees.payload(value);
+        return value instanceof Payload payload ? payload : PayloadTrees.payload(value);
     }
 
     @Override

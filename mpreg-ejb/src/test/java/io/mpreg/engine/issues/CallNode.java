@@ -22,7 +22,7 @@ import io.mpreg.engine.queue.QueueEngineSettings;
 import io.mpreg.engine.queue.QueueStore;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
-import io.mpreg.engine.rpc.RpcSettings;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.rpc.Bench;
+import io.mpreg.engine.rpc.RpcFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Handler;
@@ -38,7 +38,7 @@ class CallsInTheLogTest {
         Logger log = Logger.getLogger("io.mpreg.engine.rpc");
         log.addHandler(lines);
         try {
-            Bench bench = new Bench(1);
+            RpcFixture bench = new RpcFixture(1);
             bench.client.register(
                     FunctionSpec.named("f"),
                     call -> {

@@ -11,7 +11,7 @@ import io.mpreg.api.rpc.EventDependency.Type;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.engine.rpc.Bench;
+import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import io.mpreg.wire.Fields;
@@ -148,7 +148,7 @@ class EventConditionsTest {
     }
 
     private static void heeded(RpcRequest request) {
-        Bench bench = new Bench(1);
+        RpcFixture bench = new RpcFixture(1);
         CompletableFuture<RpcResult> result = bench.start(request);
         bench.publish("orders.x", "{\"state\":\"OPEN\",\"n\":1}", Headers.NONE);
         bench.publish("orders.x", "{\"state\":\"PAID\",\"n\":6}", Headers.NONE);

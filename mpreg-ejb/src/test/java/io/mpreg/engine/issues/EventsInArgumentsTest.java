@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.engine.rpc.Bench;
+import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import io.mpreg.wire.Fields;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** An argument could refer to a command, and to an event only under a name given elsewhere. */
 class EventsInArgumentsTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
 
     @Test
     void aCommandWaitsForTheEventThatItsArgumentRefersTo() {

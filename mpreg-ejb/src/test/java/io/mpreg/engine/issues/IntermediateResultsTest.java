@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.engine.rpc.Bench;
+import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.ResultForm;
@@ -26,7 +26,7 @@ class IntermediateResultsTest {
             Object argument = i == 0 ? first : Ref.to("c" + (i - 1));
             commands.add(Command.of("c" + i, "mpreg.echo", argument));
         }
-        return new Bench(1).run(RpcRequest.of(commands).intermediate(true));
+        return new RpcFixture(1).run(RpcRequest.of(commands).intermediate(true));
     }
 
     private static List<Fields> levels(byte[] reply) {

@@ -15,7 +15,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
-import io.mpreg.engine.rpc.Bench;
+import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
@@ -37,7 +37,7 @@ class TimesWithoutEndInCallsTest {
     @ValueSource(booleans = {true, false})
     void aCallMayTakeForEver(boolean single) {
         for (Duration time : new Duration[] {FOREVER, Duration.ofMillis(Long.MAX_VALUE)}) {
-            Bench bench = new Bench(1);
+            RpcFixture bench = new RpcFixture(1);
             CompletableFuture<Object> value = new CompletableFuture<>();
             bench.client.register(
                     FunctionSpec.named("slow").cacheable(time),
@@ -61,7 +61,7 @@ class TimesWithoutEndInCallsTest {
 
     @Test
     void anEventMayBeWaitedForForEver() {
-        Bench bench = new Bench(1);
+        RpcFixture bench = new RpcFixture(1);
         EventDependency event =
                 EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*")
                         .timeout(FOREVER)

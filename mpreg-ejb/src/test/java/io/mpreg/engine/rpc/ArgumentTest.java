@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class ArgumentTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
 
     private static RawJson json(String text) {
         return new RawJson(text.getBytes(StandardCharsets.UTF_8));

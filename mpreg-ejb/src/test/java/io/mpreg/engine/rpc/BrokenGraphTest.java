@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class BrokenGraphTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
 
     @AfterEach
     void nothingRan() {

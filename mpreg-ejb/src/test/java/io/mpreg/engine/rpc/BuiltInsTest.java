@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class BuiltInsTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
 
     private String value(Command command) {
         return bench.run(command).result(command.name()).toString();

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 /** A command waits for changes in a real cache. */
 class CacheEventTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
     private final CacheEngine cache =
             new CacheEngine(
                     CacheSettings.defaults(),
-                    Bench.NODE,
+                    RpcFixture.NODE,
                     new Platform(bench.time, bench.time, bench.scheduler, Thread::new),
                     bench.ulids,
                     bench.router,

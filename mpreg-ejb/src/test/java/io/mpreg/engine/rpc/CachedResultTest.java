@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 /** Results of cacheable functions are given again, until they end or are invalidated. */
 class CachedResultTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
     private final CacheEngine cache =
             new CacheEngine(
                     CacheSettings.defaults(),
-                    Bench.NODE,
+                    RpcFixture.NODE,
                     new Platform(bench.time, bench.time, bench.scheduler, Thread::new),
                     bench.ulids,
                     bench.router,

@@ -15,6 +15,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
@@ -38,11 +39,11 @@ class CancellationStressTest {
         ExecutorService pool = Executors.newFixedThreadPool(4);
         try (ThreadTimers timers = new ThreadTimers(Thread::new)) {
             Clock clock = Clock.system();
-            CountingRouter router = new CountingRouter(new UnifiedRouter(Bench.NODE));
+            CountingRouter router = new CountingRouter(new UnifiedRouter(RpcFixture.NODE));
             RpcEngine engine =
                     new RpcEngine(
                             RpcSettings.defaults(),
-                            Bench.NODE,
+                            RpcFixture.NODE,
                             new Platform(clock, timers, pool, Thread::new),
                             new UlidSource(clock, new Random(1)),
                             router,
@@ -64,7 +65,7 @@ class CancellationStressTest {
                         }
                         return behaviour == 0 ? (Object) behaviour : later;
                     });
-            int baseline = router.filed.get();
+            int baseline = router.registered.get();
             List<CompletableFuture<RpcResult>> results = new ArrayList<>();
             for (int seed = 0; seed < REQUESTS; seed++) {
                 Random random = new Random(seed);
@@ -97,7 +98,7 @@ class CancellationStressTest {
                 }
             }
             assertThat(engine.openRequests()).isZero();
-            assertThat(router.filed).hasValue(baseline);
+            assertThat(router.registered).hasValue(baseline);
             for (int i = 0; i < 10; i++) {
                 assertThat(
                                 client.callAsync("t.odd", i % 2)

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A router that knows how many interests are filed and what was dispatched. */
 final class CountingRouter implements Router {
 
-    final AtomicInteger filed = new AtomicInteger();
+    final AtomicInteger registered = new AtomicInteger();
     final List<UnifiedMessage> dispatched = new ArrayList<>();
     private final Router router;
 
@@ -29,7 +29,7 @@ final class CountingRouter implements Router {
     public boolean add(TopicPattern pattern, Interest interest) {
         boolean added = router.add(pattern, interest);
         if (added) {
-            filed.incrementAndGet();
+            registered.incrementAndGet();
         }
         return added;
     }
@@ -38,7 +38,7 @@ final class CountingRouter implements Router {
     public boolean remove(TopicPattern pattern, Interest interest) {
         boolean removed = router.remove(pattern, interest);
         if (removed) {
-            filed.decrementAndGet();
+            registered.decrementAndGet();
         }
         return removed;
     }

@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 
 class EventDependencyTest {
 
-    private final Bench bench = new Bench(1);
-    private final int baseline = bench.router.filed.get();
+    private final RpcFixture bench = new RpcFixture(1);
+    private final int baseline = bench.router.registered.get();
 
     @AfterEach
     void nothingIsLeft() {
-        assertThat(bench.router.filed).hasValue(baseline);
+        assertThat(bench.router.registered).hasValue(baseline);
         assertThat(bench.engine.awaitedEvents()).isZero();
         assertThat(bench.time.pending()).isZero();
     }
@@ -78,7 +78,7 @@ class EventDependencyTest {
     void theFirstEventIsTheValue() {
         CompletableFuture<RpcResult> result =
                 await(EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*"));
-        assertThat(bench.router.filed).hasValue(baseline + 1);
+        assertThat(bench.router.registered).hasValue(baseline + 1);
         publish("other.placed", "0");
         assertThat(result).isNotDone();
         bench.advance(Duration.ofSeconds(3));

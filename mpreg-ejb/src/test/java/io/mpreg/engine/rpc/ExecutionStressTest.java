@@ -12,6 +12,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
@@ -35,10 +36,10 @@ class ExecutionStressTest {
             RpcEngine engine =
                     new RpcEngine(
                             RpcSettings.defaults(),
-                            Bench.NODE,
+                            RpcFixture.NODE,
                             new Platform(clock, timers, pool, Thread::new),
                             new UlidSource(clock, new Random(1)),
-                            new UnifiedRouter(Bench.NODE),
+                            new UnifiedRouter(RpcFixture.NODE),
                             Monitor.OFF);
             RpcClient client =
                     engine.client(

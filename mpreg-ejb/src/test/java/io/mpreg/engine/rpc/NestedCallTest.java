@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class NestedCallTest {
 
-    private final Bench bench = new Bench(3);
+    private final RpcFixture bench = new RpcFixture(3);
     private final List<RpcContext> inner = new ArrayList<>();
 
     private CompletableFuture<RpcResult> start(RpcRequest nested) {

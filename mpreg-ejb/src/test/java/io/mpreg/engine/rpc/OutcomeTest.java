@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeTest {
 
-    private final Bench bench = new Bench(3);
+    private final RpcFixture bench = new RpcFixture(3);
     private final List<RpcContext> calls = new ArrayList<>();
     private final List<CompletableFuture<Object>> answers = new ArrayList<>();
 
@@ -233,8 +234,8 @@ class OutcomeTest {
     @Test
     void openRequestsAreLimited() {
         RpcSettings d = RpcSettings.defaults();
-        Bench small =
-                new Bench(
+        RpcFixture small =
+                new RpcFixture(
                         1,
                         new RpcSettings(
                                 1,
@@ -261,8 +262,8 @@ class OutcomeTest {
     @Test
     void fullProviderRefuses() {
         RpcSettings d = RpcSettings.defaults();
-        Bench small =
-                new Bench(
+        RpcFixture small =
+                new RpcFixture(
                         1,
                         new RpcSettings(
                                 10,
@@ -392,7 +393,7 @@ class OutcomeTest {
         bench.engine.close();
         bench.scheduler.drain();
         assertThat(open.join().outcomes().get("a").status()).isEqualTo(CommandStatus.CANCELLED);
-        assertThat(bench.router.filed).hasValue(0);
+        assertThat(bench.router.registered).hasValue(0);
         MpregException error =
                 catchThrowableOfType(
                         MpregException.class, () -> bench.client.execute(RpcRequest.of()));

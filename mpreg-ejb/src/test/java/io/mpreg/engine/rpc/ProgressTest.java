@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressTest {
 
-    private final Bench bench = new Bench(2);
+    private final RpcFixture bench = new RpcFixture(2);
     private final List<UnifiedMessage> heard = new ArrayList<>();
 
     private void listen(String pattern) {

@@ -13,6 +13,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.rpc.provider.ProviderHealth;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class ProviderChoiceTest {
 
-    private final Bench bench = new Bench(5);
+    private final RpcFixture bench = new RpcFixture(5);
 
     private void provide(FunctionSpec spec, String answer) {
         bench.another(answer).register(spec, call -> answer);
@@ -111,7 +112,7 @@ class ProviderChoiceTest {
 
     @Test
     void anUnreliableProviderCountsAsBusier() {
-        Health health = new Health(bench.time);
+        ProviderHealth health = new ProviderHealth(bench.time);
         assertThat(health.score()).isEqualTo(1);
         health.failed();
         assertThat(health.score()).isEqualTo(0.5);

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 
 class QueueEventTest {
 
-    private final Bench bench = new Bench(1);
+    private final RpcFixture bench = new RpcFixture(1);
     private final QueueEngine engine =
             new QueueEngine(
                     QueueEngineSettings.defaults(),
-                    Bench.NODE,
+                    RpcFixture.NODE,
                     new Platform(bench.time, bench.time, bench.scheduler, Thread::new),
                     bench.ulids,
                     bench.router,

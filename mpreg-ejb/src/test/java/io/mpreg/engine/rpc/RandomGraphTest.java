@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ class RandomGraphTest {
         for (long seed = 0; seed < 1000; seed++) {
             Random random = new Random(seed);
             int maxParallel = 1 + random.nextInt(6);
-            Bench bench = new Bench(seed, parallel(maxParallel));
+            RpcFixture bench = new RpcFixture(seed, parallel(maxParallel));
             NodeFunction function = new NodeFunction(bench.scheduler);
             bench.client.register(FunctionSpec.named("t.node"), function);
             RandomGraph graph = new RandomGraph(random, 30, random.nextInt(25));
@@ -123,11 +124,11 @@ class RandomGraphTest {
 
     @Test
     void whatIsCancelledOrOutOfTimeEndsTooAndLeavesNothing() {
-        Bench bench = new Bench(7);
+        RpcFixture bench = new RpcFixture(7);
         int baseline = 0;
         NodeFunction function = new NodeFunction(bench.scheduler);
         bench.client.register(FunctionSpec.named("t.node"), function);
-        baseline = bench.router.filed.get();
+        baseline = bench.router.registered.get();
         for (long seed = 0; seed < 10_000; seed++) {
             Random random = new Random(seed);
             RandomGraph graph = new RandomGraph(random, 8, 10);
@@ -147,7 +148,7 @@ class RandomGraphTest {
             bench.advance(Duration.ofSeconds(6));
             assertThat(result).as("seed %s", seed).isDone();
             assertThat(result.join().outcomes()).as("seed %s", seed).hasSize(graph.size);
-            assertThat(bench.router.filed.get()).as("seed %s", seed).isEqualTo(baseline);
+            assertThat(bench.router.registered.get()).as("seed %s", seed).isEqualTo(baseline);
             assertThat(bench.engine.awaitedEvents()).as("seed %s", seed).isZero();
             assertThat(bench.engine.openRequests()).as("seed %s", seed).isZero();
             assertThat(bench.time.pending()).as("seed %s", seed).isZero();

@@ -87,7 +87,7 @@ final class RandomWaits {
     }
 
     /** Lets something happen while requests run. */
-    static void disturb(Random random, Bench bench, String requestId) {
+    static void disturb(Random random, RpcFixture bench, String requestId) {
         for (int i = random.nextInt(4); i > 0; i--) {
             switch (random.nextInt(4)) {
                 case 0 -> bench.client.cancel(requestId);
@@ -103,7 +103,7 @@ final class RandomWaits {
         }
     }
 
-    static void publish(Bench bench, String topic, String json, Headers headers) {
+    static void publish(RpcFixture bench, String topic, String json, Headers headers) {
         TopicName name = TopicName.of(topic);
         bench.router.dispatch(
                 new UnifiedMessage(

@@ -18,6 +18,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
@@ -41,10 +42,10 @@ class ThreadsTest {
     private final RpcEngine engine =
             new RpcEngine(
                     RpcSettings.defaults(),
-                    Bench.NODE,
+                    RpcFixture.NODE,
                     new Platform(Clock.system(), timers, workers, Thread::new),
                     new UlidSource(Clock.system(), new Random(1)),
-                    new UnifiedRouter(Bench.NODE),
+                    new UnifiedRouter(RpcFixture.NODE),
                     Monitor.OFF);
     private final RpcClient client = client(own);
 

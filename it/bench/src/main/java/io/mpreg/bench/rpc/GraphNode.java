@@ -10,7 +10,7 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
-import io.mpreg.engine.rpc.RpcSettings;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;

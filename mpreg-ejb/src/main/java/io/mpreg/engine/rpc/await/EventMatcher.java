@@ -1,0 +1,108 @@
+package io.mpreg.engine.rpc.await;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.route.ControlView;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.engine.rpc.graph.LazyJson;
+import io.mpreg.engine.rpc.graph.PayloadTrees;
+import io.mpreg.engine.rpc.graph.ValueCondition;
+import io.mpreg.engine.rpc.graph.ValuePath;
+import io.mpreg.engine.topic.Escape;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds out whether a message is the event that is waited for, and its value. */
+final class EventMatcher {
+
+    /** Events of a cache that are no change. */
+    private static final Set<String> READS = Set.of("hit", "miss");
+
+    private final EventPlan plan;
+
+    EventMatcher(EventPlan plan) {
+        this.plan = plan;
+    }
+
+    /** Whether the message counts. */
+    boolean matches(UnifiedMessage message) {
+        if (!message.headers().contains(plan.spec().filter())) {
+            return false;
+        }
+        if (plan.entries().isPresent() && !isEntry(plan.entries().get(), message)) {
+            return false;
+        }
+        return plan.conditions().isEmpty() || fulfils(view(message));
+    }
+
+    private boolean fulfils(UnifiedMessage message) {
+        LazyJson value;
+        try {
+            value = whole(message);
+        } catch (ValuePath.Missing e) {
+            value = new LazyJson(Payload.NULL);
+        }
+        for (ValueCondition condition : plan.conditions()) {
+            if (!condition.holds(value)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The value of the event. */
+    Payload value(UnifiedMessage message) throws ValuePath.Missing {
+        return whole(view(message)).at(plan.field());
+    }
+
+    /** The message as whoever waits may see it. */
+    private UnifiedMessage view(UnifiedMessage message) {
+        Caller viewer = plan.viewer();
+        return viewer.mayLook() ? message : ControlView.of(message, viewer.principal());
+    }
+
+    /** The event's value before a field is picked: what the message is about. */
+    private LazyJson whole(UnifiedMessage message) throws ValuePath.Missing {
+        LazyJson body = new LazyJson(message.payload());
+        String inner =
+                switch (plan.spec().type()) {
+                    case RPC_COMMAND -> "result";
+                    case QUEUE_MESSAGE -> "payload";
+                    case CACHE_UPDATE -> "value";
+                    default -> "";
+                };
+        if (inner.isEmpty() || !message.topic().isControl() || !message.payload().isJson()) {
+            return body;
+        }
+        if (body.tree() instanceof Map<?, ?> map && map.containsKey(inner)) {
+            return new LazyJson(PayloadTrees.payload(map.get(inner)));
+        }
+        return plan.spec().type() == EventDependency.Type.QUEUE_MESSAGE
+                ? body
+                : new LazyJson(Payload.NULL);
+    }
+
+    private static boolean isEntry(TopicPattern pattern, UnifiedMessage message) {
+        try {
+            if (!(new LazyJson(message.payload()).tree() instanceof Map<?, ?> map)
+                    || !(map.get("region") instanceof String region)
+                    || !(map.get("key") instanceof String key)
+                    || READS.contains(String.valueOf(map.get("event")))) {
+                return false;
+            }
+            StringBuilder entry = new StringBuilder(Escape.segment(region));
+            for (String segment : key.split("\\.", -1)) {
+                entry.append('.').append(Escape.segment(segment));
+            }
+            return pattern.matches(TopicName.of(entry.toString()));
+        } catch (ValuePath.Missing | MpregRequestException e) {
+            // A message that names no entry is not about one.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.mpreg.engine.rpc.await;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.engine.rpc.graph.PayloadTrees;
+import io.mpreg.engine.rpc.graph.ValuePath;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A subscription of a command to an event that it waits for.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class EventWait implements Receiver {
+
+    /** How many events one batch can hold. */
+    public static final int MAX_BATCH = 1000;
+
+    /** The bytes with which a batch is full whatever its count; so it is when memory runs out. */
+    private static final long MAX_BATCH_BYTES = 4 << 20;
+
+    private final RpcHost host;
+    private final EventPlan plan;
+    private final EventWaitRegistry registry;
+    private final EventWaits.Listener listener;
+    private final EventMatcher reader;
+    private final String id;
+    private final List<Object> batch = new ArrayList<>(1);
+    private Timers.@Nullable Timer timeout;
+    private Timers.@Nullable Timer due;
+    private long batchBytes;
+    private boolean taken;
+    private boolean closed;
+
+    EventWait(RpcHost host, EventPlan plan, EventWaitRegistry desk, EventWaits.Listener listener) {
+        this.host = host;
+        this.plan = plan;
+        this.registry = desk;
+        this.listener = listener;
+        this.reader = new EventMatcher(plan);
+        this.id = "wait-" + host.ulids().next();
+    }
+
+    @Override
+    public InterestKind kind() {
+        return InterestKind.HANDLER;
+    }
+
+    @Override
+    public MpregSystem system() {
+        return MpregSystem.RPC;
+    }
+
+    @Override
+    public Optional<String> remark() {
+        return Optional.of("command '" + plan.commandName() + "' waits for it");
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    void open() {
+        host.router().add(plan.pattern(), this);
+        synchronized (this) {
+            if (!closed && !taken) {
+                timeout = host.platform().timers().schedule(plan.timeout(), this::timedOut);
+            }
+        }
+    }
+
+    @Override
+    public void accept(UnifiedMessage message) {
+        Payload value;
+        try {
+            if (!reader.matches(message)) {
+                return;
+            }
+            value = reader.value(message);
+        } catch (ValuePath.Missing e) {
+            unreadable(e);
+            return;
+        }
+        if (plan.isBatch()) {
+            collect(value);
+        } else if (take()) {
+            delayed(value);
+        }
+    }
+
+    private void unreadable(ValuePath.Missing reason) {
+        if (take()) {
+            close();
+            listener.failed(
+                    plan,
+                    new CommandEnd.Failed(
+                            ErrorCode.UNRESOLVABLE_REFERENCE,
+                            "the event '"
+                                    + plan.name()
+                                    + "' came without the field '"
+                                    + plan.field()
+                                    + "': "
+                                    + reason.getMessage()));
+        }
+    }
+
+    private synchronized boolean take() {
+        if (taken || closed) {
+            return false;
+        }
+        taken = true;
+        cancel(timeout);
+        return true;
+    }
+
+    /** Hands over a value that was taken, after the delay. */
+    private void delayed(Payload value) {
+        Duration delay = RpcSettings.bounded(plan.spec().delay());
+        if (delay.isZero()) {
+            arrived(value);
+            return;
+        }
+        synchronized (this) {
+            if (!closed) {
+                due = host.platform().timers().schedule(delay, () -> arrived(value));
+            }
+        }
+    }
+
+    private void collect(Payload value) {
+        Duration within = RpcSettings.bounded(plan.spec().batchTime());
+        synchronized (this) {
+            if (taken || closed) {
+                return;
+            }
+            batch.add(PayloadTrees.leaf(value));
+            boolean fits = host.requestMemory().reserve(value.size());
+            batchBytes += fits ? value.size() : 0;
+            int full = plan.spec().batchCount() == 0 ? MAX_BATCH : plan.spec().batchCount();
+            if (fits && batch.size() < full && batchBytes < MAX_BATCH_BYTES) {
+                if (batch.size() == 1 && !within.isZero()) {
+                    cancel(timeout);
+                    due = host.platform().timers().schedule(within, this::batchDue);
+                }
+                return;
+            }
+            take();
+            cancel(due);
+        }
+        delayed(PayloadTrees.payload(batch));
+    }
+
+    private void batchDue() {
+        if (take()) {
+            delayed(PayloadTrees.payload(batch));
+        }
+    }
+
+    private void arrived(Payload value) {
+        close();
+        listener.arrived(plan, value);
+    }
+
+    private void timedOut() {
+        if (!take()) {
+            return;
+        }
+        close();
+        if (plan.fallback().isPresent()) {
+            listener.arrived(plan, plan.fallback().get());
+        } else {
+            listener.failed(
+                    plan,
+                    new CommandEnd.TimedOut(
+                            "the event '"
+                                    + plan.name()
+                                    + "' on '"
+                                    + plan.pattern()
+                                    + "' that command '"
+                                    + plan.commandName()
+                                    + "' needs did not come within "
+                                    + plan.timeout()));
+        }
+    }
+
+    /** Waits no longer. */
+    void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            host.requestMemory().release(batchBytes);
+            cancel(timeout);
+            cancel(due);
+        }
+        host.router().remove(plan.pattern(), this);
+        registry.closed(plan);
+    }
+
+    private static void cancel(Timers.@Nullable Timer timer) {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+}

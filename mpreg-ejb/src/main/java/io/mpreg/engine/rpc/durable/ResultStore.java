@@ -1,0 +1,189 @@
+package io.mpreg.engine.rpc.durable;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.rpc.spi.DurableSettings;
+import io.mpreg.engine.rpc.spi.QueueVisitor;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Deadlines;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of kept requests, in a durable queue that nobody consumes: they go with their time.
+ * Which ids it has is known; of the results themselves the latest used are in memory.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class ResultStore {
+
+    static final String QUEUE = "mpreg.rpc.results";
+
+    private static final String DIGEST = "mpreg-digest";
+    private static final String REQUEST = "mpreg-request";
+    private static final long MAX_BYTES = 16 << 20;
+
+    private final QueueClient queues;
+    private final QueueVisitor visitor;
+    private final DurableSettings settings;
+    private final Clock clock;
+    private final LinkedHashMap<String, IndexEntry> index = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Payload> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final MemoryAccount account;
+    private long bytes;
+
+    private record IndexEntry(String digest, long since) {}
+
+    ResultStore(
+            QueueClient queues,
+            QueueVisitor visitor,
+            DurableSettings settings,
+            Clock clock,
+            MemoryBudget memory) {
+        this.queues = queues;
+        this.visitor = visitor;
+        this.settings = settings;
+        this.clock = clock;
+        this.account = memory.account("rpc results", this::reclaim);
+    }
+
+    /** Finds out what is there from earlier runs of the node. */
+    void open() {
+        queues.create(
+                QueueSpec.builder(QUEUE)
+                        .maxDepth(settings.maxResults())
+                        .timeToLive(settings.resultTime())
+                        .deadLetter(false)
+                        .build());
+        visitor.visit(
+                QUEUE,
+                result -> {
+                    Headers headers = result.headers();
+                    headers.get(REQUEST)
+                            .ifPresent(
+                                    id ->
+                                            note(
+                                                    id,
+                                                    headers.get(DIGEST).orElse(""),
+                                                    result.timestamp().toEpochMilli()));
+                    return true;
+                });
+    }
+
+    private synchronized void note(String requestId, String digest, long since) {
+        index.put(requestId, new IndexEntry(digest, since));
+    }
+
+    /** The digest of the request whose result is there. */
+    synchronized Optional<String> digest(String requestId) {
+        long oldest = clock.millis() - Deadlines.millis(settings.resultTime());
+        Iterator<Map.Entry<String, IndexEntry>> entries = index.entrySet().iterator();
+        while (entries.hasNext()) {
+            Map.Entry<String, IndexEntry> entry = entries.next();
+            if (entry.getValue().since() > oldest) {
+                break;
+            }
+            entries.remove();
+            uncache(entry.getKey());
+        }
+        return Optional.ofNullable(index.get(requestId)).map(IndexEntry::digest);
+    }
+
+    /** Keeps a result; it is safe when the stage completes. */
+    CompletionStage<SendReceipt> put(StoredCall call, Payload result) {
+        String id = call.requestId();
+        return queues.sendAsync(
+                        QUEUE,
+                        QueueMessage.of(result)
+                                .header(REQUEST, id)
+                                .header(DIGEST, call.digest())
+                                .correlationId(call.correlationId()))
+                .thenApply(
+                        receipt -> {
+                            synchronized (this) {
+                                note(id, call.digest(), clock.millis());
+                                cache(id, result);
+                            }
+                            return receipt;
+                        });
+    }
+
+    /** The result of a request, from memory or the queue. */
+    Optional<Payload> find(String requestId) {
+        if (digest(requestId).isEmpty()) {
+            return Optional.empty();
+        }
+        synchronized (this) {
+            Payload ready = cache.get(requestId);
+            if (ready != null) {
+                return Optional.of(ready);
+            }
+        }
+        Optional<Payload> read = first(visitor, QUEUE, REQUEST, requestId);
+        synchronized (this) {
+            read.ifPresent(payload -> cache(requestId, payload));
+        }
+        return read;
+    }
+
+    /** The first message of a queue that has a header of that value. */
+    static Optional<Payload> first(
+            QueueVisitor visitor, String queue, String header, String value) {
+        AtomicReference<@Nullable Payload> found = new AtomicReference<>();
+        visitor.visit(
+                queue,
+                message -> {
+                    if (message.headers().get(header).equals(Optional.of(value))) {
+                        found.set(message.payload());
+                    }
+                    return found.get() == null;
+                });
+        return Optional.ofNullable(found.get());
+    }
+
+    /* Guarded by this. */
+    private void cache(String requestId, Payload result) {
+        uncache(requestId);
+        if (!account.reserve(result.size())) {
+            return;
+        }
+        cache.put(requestId, result);
+        bytes += result.size();
+        shrink(MAX_BYTES);
+    }
+
+    private synchronized void reclaim(long wanted) {
+        shrink(Math.max(0, bytes - wanted));
+    }
+
+    private void shrink(long most) {
+        Iterator<Payload> leastUsed = cache.values().iterator();
+        while (bytes > most && leastUsed.hasNext()) {
+            release(leastUsed.next());
+            leastUsed.remove();
+        }
+    }
+
+    private void uncache(String requestId) {
+        Payload gone = cache.remove(requestId);
+        if (gone != null) {
+            release(gone);
+        }
+    }
+
+    private void release(Payload gone) {
+        bytes -= gone.size();
+        account.release(gone.size());
+    }
+}

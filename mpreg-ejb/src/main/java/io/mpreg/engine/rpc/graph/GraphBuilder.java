@@ -1,0 +1,351 @@
+package io.mpreg.engine.rpc.graph;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.name.VersionConstraint;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Builds the graph of one request and refuses what is not a graph. <b>Not</b> safe for use by
+ * several threads.
+ */
+public final class GraphBuilder {
+
+    /** So that the topics of two commands fit the grammar whatever their letters are. */
+    private static final int MAX_NAME_LENGTH = 100;
+
+    private final RpcSettings settings;
+    private final List<Command> commands;
+    private final ClientContext caller;
+    private final EventPlanner eventPlans;
+    private final Map<String, Integer> indexes = new HashMap<>();
+    private final List<EventPlan> events = new ArrayList<>();
+    private final List<List<Template>> args = new ArrayList<>();
+    private final List<Map<String, Template>> kwargs = new ArrayList<>();
+    private final List<TreeSet<Integer>> needs = new ArrayList<>();
+    private final List<TreeSet<Integer>> waits = new ArrayList<>();
+    private final List<List<Integer>> dependants = new ArrayList<>();
+
+    private GraphBuilder(RpcSettings settings, List<Command> commands, ClientContext caller) {
+        this.settings = settings;
+        this.commands = commands;
+        this.caller = caller;
+        this.eventPlans = new EventPlanner(settings, caller);
+    }
+
+    /** The graph of these commands. */
+    public static Graph of(RpcSettings settings, List<Command> commands, ClientContext caller) {
+        return new GraphBuilder(settings, commands, caller).build();
+    }
+
+    /** The error of a graph that is none. */
+    static MpregException badGraph(String command, String path, String reason) {
+        return MpregException.of(
+                ErrorCode.BAD_GRAPH,
+                "command '" + command + "'" + (path.isEmpty() ? "" : ", " + path) + ": " + reason,
+                Map.of("command", command, "path", path));
+    }
+
+    private Graph build() {
+        if (commands.size() > settings.maxCommands()) {
+            throw MpregException.of(
+                    ErrorCode.BAD_GRAPH,
+                    "the request has "
+                            + commands.size()
+                            + " commands, at most "
+                            + settings.maxCommands()
+                            + " may be (mpreg.rpc.max-commands)",
+                    Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
+        }
+        commands.forEach(this::name);
+        for (Command command : commands) {
+            event(command);
+        }
+        for (int i = 0; i < commands.size(); i++) {
+            arguments(commands.get(i));
+        }
+        for (int i = 0; i < commands.size(); i++) {
+            dependants.add(new ArrayList<>());
+        }
+        for (int i = 0; i < commands.size(); i++) {
+            link(i);
+        }
+        int[] levels = levels();
+        List<CommandPlan> steps = new ArrayList<>(commands.size());
+        List<List<Integer>> byLevel = new ArrayList<>();
+        for (int i = 0; i < commands.size(); i++) {
+            steps.add(plan(i, levels[i]));
+            while (byLevel.size() <= levels[i]) {
+                byLevel.add(new ArrayList<>());
+            }
+            byLevel.get(levels[i]).add(i);
+        }
+        return new Graph(steps, indexes, events, byLevel);
+    }
+
+    private void name(Command command) {
+        check(command);
+        String name = command.name();
+        if (indexes.putIfAbsent(name, indexes.size()) != null) {
+            throw badGraph(name, "name", "another command of the request has the same name");
+        }
+    }
+
+    /** Refuses a command that cannot be one, whatever else is in its request. */
+    static void check(Command command) {
+        String name = command.name();
+        if (name.isEmpty()) {
+            throw badGraph(name, "name", "a command has no name");
+        }
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw badGraph(
+                    name.substring(0, MAX_NAME_LENGTH),
+                    "name",
+                    "a name has at most " + MAX_NAME_LENGTH + " characters, not " + name.length());
+        }
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (!Character.isLetterOrDigit(c) && c != '_' && c != '-') {
+                throw badGraph(
+                        name, "name", "a name consists of letters, digits, '_' and '-', not " + c);
+            }
+        }
+        if (command.function().isEmpty()) {
+            throw badGraph(name, "function", "it names no function");
+        }
+        command.timeout().ifPresent(time -> positive(name, time));
+    }
+
+    private static void positive(String command, Duration timeout) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw MpregRequestException.field(
+                    "timeout", "of command '" + command + "' must be positive, was " + timeout);
+        }
+    }
+
+    private void event(Command command) {
+        TreeSet<Integer> own = new TreeSet<>();
+        for (int i = 0; i < command.after().size(); i++) {
+            EventDependency event = command.after().get(i);
+            String path = "after[" + i + "]";
+            if (event.name().isEmpty()) {
+                throw badGraph(command.name(), path, "the dependency has no name");
+            }
+            if (event.name().length() > MAX_NAME_LENGTH) {
+                throw badGraph(
+                        command.name(),
+                        path,
+                        "the name of a dependency has at most " + MAX_NAME_LENGTH + " characters");
+            }
+            if (indexes.containsKey(event.name())) {
+                throw badGraph(
+                        command.name(), path, "a command is named '" + event.name() + "' as well");
+            }
+            for (int earlier : own) {
+                if (events.get(earlier).name().equals(event.name())) {
+                    throw badGraph(
+                            command.name(), path, "another one is named '" + event.name() + "'");
+                }
+            }
+            own.add(events.size());
+            events.add(
+                    eventPlans.of(
+                            events.size(),
+                            indexes.get(command.name()),
+                            command.name(),
+                            path,
+                            event));
+        }
+        waits.add(own);
+    }
+
+    private void arguments(Command command) {
+        int index = args.size();
+        Map<String, String> names = new HashMap<>();
+        TemplateParser templates =
+                new TemplateParser(
+                        caller,
+                        (place, pattern) ->
+                                names.computeIfAbsent(pattern, p -> event(index, place, p)));
+        List<Template> positional = new ArrayList<>(command.args().size());
+        for (int i = 0; i < command.args().size(); i++) {
+            positional.add(templates.of(command.name(), "args[" + i + "]", command.args().get(i)));
+        }
+        args.add(positional);
+        Map<String, Template> named = new LinkedHashMap<>();
+        command.kwargs()
+                .forEach(
+                        (name, value) ->
+                                named.put(
+                                        name,
+                                        templates.of(command.name(), "kwargs." + name, value)));
+        kwargs.add(named);
+    }
+
+    /** Waits for an event that an argument refers to; returns its name, which is new. */
+    private String event(int index, String place, String pattern) {
+        int number = events.size();
+        String name = "event-" + number;
+        while (isTaken(name)) {
+            name = "event-" + ++number;
+        }
+        waits.get(index).add(events.size());
+        events.add(
+                eventPlans.of(
+                        events.size(),
+                        index,
+                        commands.get(index).name(),
+                        place,
+                        EventDependency.on(name, type(pattern), pattern)));
+        return name;
+    }
+
+    private boolean isTaken(String name) {
+        return indexes.containsKey(name)
+                || events.stream().anyMatch(event -> event.name().equals(name));
+    }
+
+    private static EventDependency.Type type(String pattern) {
+        if (pattern.startsWith(EventPlanner.QUEUE)) {
+            return EventDependency.Type.QUEUE_MESSAGE;
+        }
+        if (pattern.startsWith(EventPlanner.ANY_CACHE)) {
+            return EventDependency.Type.CACHE_UPDATE;
+        }
+        return pattern.startsWith(EventPlanner.COMMAND)
+                ? EventDependency.Type.RPC_COMMAND
+                : EventDependency.Type.PUBSUB_MESSAGE;
+    }
+
+    private void link(int index) {
+        TreeSet<Integer> needed = new TreeSet<>();
+        needs.add(needed);
+        args.get(index).forEach(arg -> arg.references((r, p) -> link(index, needed, r)));
+        kwargs.get(index).values().forEach(arg -> arg.references((r, p) -> link(index, needed, r)));
+        needed.forEach(other -> dependants.get(other).add(index));
+    }
+
+    private void link(int index, TreeSet<Integer> needed, Template.Reference reference) {
+        String command = commands.get(index).name();
+        String target = reference.name();
+        for (int own : waits.get(index)) {
+            if (events.get(own).name().equals(target)) {
+                return;
+            }
+        }
+        Integer other = indexes.get(target);
+        if (other != null) {
+            if (other == index) {
+                throw badGraph(command, reference.place(), "it refers to itself");
+            }
+            needed.add(other);
+            return;
+        }
+        List<EventPlan> elsewhere =
+                events.stream().filter(event -> event.name().equals(target)).toList();
+        if (elsewhere.size() != 1) {
+            throw badGraph(
+                    command,
+                    reference.place(),
+                    elsewhere.isEmpty()
+                            ? "it refers to '" + target + "', which no command is named"
+                            : "it refers to '" + target + "', which several commands wait for");
+        }
+        waits.get(index).add(elsewhere.get(0).index());
+    }
+
+    private int[] levels() {
+        int size = commands.size();
+        int[] missing = new int[size];
+        int[] levels = new int[size];
+        ArrayDeque<Integer> free = new ArrayDeque<>();
+        for (int i = 0; i < size; i++) {
+            missing[i] = needs.get(i).size();
+            if (missing[i] == 0) {
+                free.add(i);
+            }
+        }
+        int done = 0;
+        while (!free.isEmpty()) {
+            int next = free.poll();
+            done++;
+            for (int dependant : dependants.get(next)) {
+                levels[dependant] = Math.max(levels[dependant], levels[next] + 1);
+                if (--missing[dependant] == 0) {
+                    free.add(dependant);
+                }
+            }
+        }
+        if (done < size) {
+            throw cycle(missing);
+        }
+        return levels;
+    }
+
+    private MpregException cycle(int[] missing) {
+        int at = 0;
+        while (missing[at] == 0) {
+            at++;
+        }
+        // Every command left needs another one that is left, so this walk runs into a circle.
+        List<Integer> walk = new ArrayList<>();
+        while (!walk.contains(at)) {
+            walk.add(at);
+            at = needs.get(at).stream().filter(n -> missing[n] > 0).findFirst().orElseThrow();
+        }
+        walk.add(at);
+        List<Integer> circle = walk.subList(walk.indexOf(at), walk.size());
+        List<String> names = circle.stream().map(i -> commands.get(i).name()).toList();
+        return badGraph(
+                names.get(0),
+                String.join(" -> ", names),
+                "it depends on itself through other commands");
+    }
+
+    private CommandPlan plan(int index, int level) {
+        Command command = commands.get(index);
+        return new CommandPlan(
+                index,
+                command,
+                requirements(command),
+                args.get(index),
+                kwargs.get(index),
+                List.copyOf((Collection<Integer>) needs.get(index)),
+                List.copyOf((Collection<Integer>) waits.get(index)),
+                dependants.get(index),
+                level);
+    }
+
+    /** What a command asks of its provider. */
+    static CommandPlan.Requirements requirements(Command command) {
+        Optional<TopicName> topic;
+        try {
+            topic = Optional.of(TopicName.of(command.function()));
+        } catch (MpregRequestException e) {
+            topic = Optional.empty();
+        }
+        return new CommandPlan.Requirements(
+                command.function(),
+                topic,
+                command.functionId(),
+                VersionConstraint.parse(
+                        "commands[" + command.name() + "].version", command.version()),
+                command.resources(),
+                command.targetCluster());
+    }
+}

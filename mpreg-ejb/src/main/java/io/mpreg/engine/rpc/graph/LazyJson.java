@@ -1,0 +1,47 @@
+package io.mpreg.engine.rpc.graph;
+
+import io.mpreg.api.Payload;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import org.jspecify.annotations.Nullable;
+
+/** A value that references point to; parsed when the first one looks inside. */
+public final class LazyJson {
+
+    private final Payload payload;
+    private boolean parsed;
+    private @Nullable Object tree;
+
+    public LazyJson(Payload payload) {
+        this.payload = payload;
+    }
+
+    Payload payload() {
+        return payload;
+    }
+
+    /** The value at a path; the payload as it is for the whole value. */
+    public Payload at(ValuePath path) throws ValuePath.Missing {
+        if (path.steps().isEmpty()) {
+            return payload;
+        }
+        return PayloadTrees.payload(path.in(tree()));
+    }
+
+    /** The whole value as a tree. */
+    public @Nullable Object tree() throws ValuePath.Missing {
+        if (!parsed) {
+            if (!payload.isJson()) {
+                throw new ValuePath.Missing(
+                        "the value is " + payload.contentType() + ", which has no fields");
+            }
+            try {
+                tree = Json.parse(payload.bytes());
+            } catch (JsonException e) {
+                throw new ValuePath.Missing("the value is " + e.getMessage());
+            }
+            parsed = true;
+        }
+        return tree;
+    }
+}

@@ -1,0 +1,239 @@
+package io.mpreg.engine.rpc.graph;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawJson;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes templates of arguments as callers give them: Java values, JSON trees or payloads, with
+ * references at any depth.
+ */
+final class TemplateParser {
+
+    private static final String REF = "$ref";
+    private static final String EVENT = "$event";
+    private static final String FIELD = "field";
+    private static final String LITERAL = "$lit";
+
+    private final ClientContext caller;
+    private final Events events;
+
+    /** Names the events that arguments refer to. */
+    @FunctionalInterface
+    interface Events {
+
+        /**
+         * The name of an event in its command.
+         *
+         * @param place where in the command the reference stands
+         */
+        String name(String place, String pattern);
+    }
+
+    TemplateParser(ClientContext caller, Events events) {
+        this.caller = caller;
+        this.events = events;
+    }
+
+    /**
+     * The template of one argument.
+     *
+     * @param command the command it belongs to, for errors
+     * @param place where in the command it stands, such as {@code args[0]}
+     */
+    Template of(String command, String place, @Nullable Object value) {
+        Template template = template(command, place, value, 0);
+        if (template instanceof Template.Constant constant) {
+            caller.gate().admitPayload(constant.payload());
+        }
+        return template;
+    }
+
+    private Template template(String command, String place, @Nullable Object value, int depth) {
+        if (depth > Json.MAX_DEPTH) {
+            throw MpregRequestException.field(
+                    place, "in command '" + command + "' is nested too deep");
+        }
+        if (isPlain(value)) {
+            return new Template.Constant(PayloadTrees.payload(value));
+        }
+        if (value instanceof Ref ref) {
+            return reference(command, place, ref);
+        }
+        if (value instanceof RawJson raw) {
+            return json(command, place, raw.utf8(), depth);
+        }
+        if (value instanceof Value carried) {
+            return new Template.Constant(carried.payload());
+        }
+        if (value instanceof Payload payload) {
+            return new Template.Constant(payload);
+        }
+        if (value instanceof Map<?, ?> map
+                && map.keySet().stream().allMatch(String.class::isInstance)) {
+            return object(command, place, map, depth);
+        }
+        if (value instanceof Collection<?> items) {
+            return list(command, place, items, depth);
+        }
+        if (value instanceof Object[] array) {
+            return list(command, place, Arrays.asList(array), depth);
+        }
+        return payload(command, place, caller.encode(value), depth);
+    }
+
+    private static boolean isPlain(@Nullable Object value) {
+        return value == null
+                || value instanceof String
+                || value instanceof Boolean
+                || value instanceof Integer
+                || value instanceof Long
+                || value instanceof Double
+                || value instanceof BigDecimal
+                || value instanceof BigInteger
+                || value instanceof Short
+                || value instanceof Byte
+                || value instanceof Float;
+    }
+
+    private Template payload(String command, String place, Payload payload, int depth) {
+        return payload.isJson()
+                ? json(command, place, payload.bytes(), depth)
+                : new Template.Constant(payload);
+    }
+
+    private Template json(String command, String place, byte[] utf8, int depth) {
+        if (!PayloadTrees.mayHaveSpecialField(utf8)) {
+            return new Template.Constant(Payload.json(utf8));
+        }
+        try {
+            return template(command, place, Json.parse(utf8), depth + 1);
+        } catch (JsonException e) {
+            throw MpregException.of(
+                    ErrorCode.BAD_REQUEST,
+                    place + " of command '" + command + "': " + e.getMessage(),
+                    Map.of("field", place, "reason", String.valueOf(e.getMessage())),
+                    e);
+        }
+    }
+
+    private Template list(String command, String place, Collection<?> values, int depth) {
+        List<Template> items = new ArrayList<>(values.size());
+        boolean constant = true;
+        int index = 0;
+        for (Object value : values) {
+            Template item = template(command, place + "[" + index++ + "]", value, depth + 1);
+            constant &= item instanceof Template.Constant;
+            items.add(item);
+        }
+        Template template = new Template.Items(items);
+        return constant ? folded(template) : template;
+    }
+
+    private Template object(String command, String place, Map<?, ?> map, int depth) {
+        if (map.size() == 1 && map.containsKey(LITERAL)) {
+            return new Template.Constant(literal(map.get(LITERAL)));
+        }
+        if (map.size() == 1 && map.containsKey(REF)) {
+            Object target = map.get(REF);
+            if (target instanceof Ref ref) {
+                return reference(command, place, ref);
+            }
+            if (!(target instanceof String path)) {
+                throw GraphBuilder.badGraph(
+                        command, place, "the target of a $ref must be text; quote with $lit");
+            }
+            return reference(command, place, path);
+        }
+        if (map.get(EVENT) instanceof String pattern
+                && (map.size() == 1 || map.size() == 2 && map.get(FIELD) instanceof String)) {
+            Object field = map.get(FIELD);
+            return event(command, place, pattern, field == null ? "" : (String) field);
+        }
+        Payload foreign = PayloadTrees.binary(map);
+        if (foreign != null) {
+            return new Template.Constant(foreign);
+        }
+        Map<String, Template> fields = new LinkedHashMap<>();
+        boolean constant = true;
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            String name = (String) entry.getKey();
+            Template field = template(command, place + "." + name, entry.getValue(), depth + 1);
+            constant &= field instanceof Template.Constant;
+            fields.put(name, field);
+        }
+        Template template = new Template.Fields(fields);
+        return constant ? folded(template) : template;
+    }
+
+    private Payload literal(@Nullable Object value) {
+        return value instanceof RawJson || isPlain(value)
+                ? PayloadTrees.payload(value)
+                : caller.encode(value);
+    }
+
+    private Template reference(String command, String place, Ref ref) {
+        return ref.event().isPresent()
+                ? event(command, place, ref.event().get(), ref.path())
+                : reference(command, place, ref.path());
+    }
+
+    private Template event(String command, String place, String pattern, String field) {
+        ValuePath path;
+        try {
+            path = ValuePath.ofFields(field);
+        } catch (ValuePath.Malformed e) {
+            throw GraphBuilder.badGraph(
+                    command,
+                    place,
+                    "the field '" + field + "' of an event is malformed: " + e.getMessage());
+        }
+        return new Template.Reference(events.name(place, pattern), path, place);
+    }
+
+    private static Template reference(String command, String place, String text) {
+        int end = 0;
+        while (end < text.length() && text.charAt(end) != '.' && text.charAt(end) != '[') {
+            end++;
+        }
+        if (end == 0) {
+            throw GraphBuilder.badGraph(
+                    command, place, "the reference '" + text + "' names no command");
+        }
+        try {
+            return new Template.Reference(
+                    text.substring(0, end), ValuePath.parse(text.substring(end)), place);
+        } catch (ValuePath.Malformed e) {
+            throw GraphBuilder.badGraph(
+                    command, place, "the reference '" + text + "' is malformed: " + e.getMessage());
+        }
+    }
+
+    private static Template folded(Template constant) {
+        try {
+            return new Template.Constant(
+                    constant.fill(
+                            name -> {
+                                throw new IllegalStateException(name);
+                            }));
+        } catch (Template.Unresolvable e) {
+            throw new IllegalStateException("a template without references", e);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.mpreg.engine.rpc.graph;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.rpc.EventDependency.Condition;
+import io.mpreg.api.rpc.EventDependency.Operator;
+import io.mpreg.engine.gate.ClientContext;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A condition on the value of an event, ready to be tested.
+ *
+ * @param field the place in the value that is compared
+ * @param operator the comparison
+ * @param operand the JSON tree that it is compared with
+ */
+public record ValueCondition(ValuePath field, Operator operator, @Nullable Object operand) {
+
+    /**
+     * Checks a condition.
+     *
+     * @param where its place in the request, for errors
+     * @param caller encodes the operand
+     */
+    static ValueCondition of(
+            String where, ValuePath field, Condition condition, ClientContext caller) {
+        Operator operator = condition.operator();
+        Object operand = tree(where, condition.operand(), caller);
+        boolean fits =
+                switch (operator) {
+                    case EQUALS -> true;
+                    case EXISTS -> operand == null || operand instanceof Boolean;
+                    case GREATER, LESS -> operand instanceof Number || operand instanceof String;
+                };
+        if (!fits) {
+            throw MpregRequestException.field(
+                    where,
+                    operator
+                            + (operator == Operator.EXISTS
+                                    ? " takes true or false"
+                                    : " takes a number or a text"));
+        }
+        return new ValueCondition(field, operator, operand);
+    }
+
+    private static @Nullable Object tree(
+            String where, @Nullable Object operand, ClientContext caller) {
+        try {
+            return operand == null ? null : new LazyJson(caller.encode(operand)).tree();
+        } catch (ValuePath.Missing e) {
+            throw MpregRequestException.field(where, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether a value fulfils it. */
+    public boolean holds(LazyJson value) {
+        Object found;
+        try {
+            found = field.in(value.tree());
+        } catch (ValuePath.Missing e) {
+            return operator == Operator.EXISTS && Boolean.FALSE.equals(operand);
+        }
+        return switch (operator) {
+            case EXISTS -> !Boolean.FALSE.equals(operand);
+            case EQUALS -> same(found, operand);
+            case GREATER -> compare(found, operand) > 0;
+            case LESS -> compare(found, operand) < 0;
+        };
+    }
+
+    /** Positive, negative, or 0 also where the two cannot be compared. */
+    private static int compare(@Nullable Object found, @Nullable Object operand) {
+        if (found instanceof Number one && operand instanceof Number other) {
+            return decimal(one).compareTo(decimal(other));
+        }
+        return found instanceof String one && operand instanceof String other
+                ? one.compareTo(other)
+                : 0;
+    }
+
+    private static boolean same(@Nullable Object found, @Nullable Object operand) {
+        if (found instanceof Number one && operand instanceof Number other) {
+            return decimal(one).compareTo(decimal(other)) == 0;
+        }
+        if (found instanceof List<?> one && operand instanceof List<?> other) {
+            if (one.size() != other.size()) {
+                return false;
+            }
+            for (int i = 0; i < one.size(); i++) {
+                if (!same(one.get(i), other.get(i))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+        if (found instanceof Map<?, ?> one && operand instanceof Map<?, ?> other) {
+            return one.keySet().equals(other.keySet())
+                    && one.keySet().stream().allMatch(key -> same(one.get(key), other.get(key)));
+        }
+        return Objects.equals(found, operand);
+    }
+
+    private static BigDecimal decimal(Number number) {
+        return new BigDecimal(number.toString());
+    }
+}

@@ -1,0 +1,143 @@
+package io.mpreg.engine.rpc.provider;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a function on its owner's executor. */
+final class FunctionRun implements Runnable {
+
+    /** After so many runs a thread goes back to its executor, so that others get their turn. */
+    private static final int MAX_CHAIN = 32;
+
+    private final LocalProvider provider;
+    private final Attempt call;
+    private final Consumer<AttemptEnd> ended;
+    private final AtomicBoolean slotReleased = new AtomicBoolean();
+
+    FunctionRun(LocalProvider provider, Attempt call, Consumer<AttemptEnd> ended) {
+        this.provider = provider;
+        this.call = call;
+        this.ended = ended;
+    }
+
+    Attempt call() {
+        return call;
+    }
+
+    /** Ends a run that never got its place. */
+    void notStarted(AttemptEnd end) {
+        ended.accept(end);
+    }
+
+    @Override
+    public void run() {
+        FunctionRun next = this;
+        for (int i = 1; next != null; i++) {
+            List<FunctionRun> ready = next.once();
+            boolean ends =
+                    ready.isEmpty() || i == MAX_CHAIN || Thread.currentThread().isInterrupted();
+            next = ends ? null : ready.get(0);
+            ready.subList(next == null ? 0 : 1, ready.size()).forEach(FunctionRun::submit);
+        }
+    }
+
+    private void submit() {
+        provider.submit(this);
+    }
+
+    /** Runs the function; what its end allows to start on this thread's executor is returned. */
+    private List<FunctionRun> once() {
+        AttemptEnd end = ended();
+        return end == null
+                ? List.of()
+                : provider.relay().ending(provider.owner().callbacks(), () -> finish(end));
+    }
+
+    /** How the call ended; null if that will be known later. */
+    private @Nullable AttemptEnd ended() {
+        if (call.isOver()) {
+            return new AttemptEnd.Lost("the call was over before it ran", false);
+        }
+        if (provider.isClosed()) {
+            return LocalProvider.UNREGISTERED;
+        }
+        Object result;
+        Object before = Correlation.enter(call.invocation().correlationId());
+        try {
+            result = provider.handler().invoke(new FunctionContext(provider, call));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failure(e);
+        } catch (Throwable e) {
+            return failure(e);
+        } finally {
+            Correlation.leave(before);
+        }
+        if (result instanceof CompletionStage<?> later) {
+            // A stage holds no thread: when nobody waits for it, its place is free.
+            call.onCancel(this::releaseSlot);
+            later.whenComplete(
+                    (value, error) -> finish(error == null ? encode(value) : failure(error)));
+            return null;
+        }
+        return encode(result);
+    }
+
+    private void finish(AttemptEnd end) {
+        releaseSlot();
+        ended.accept(end);
+    }
+
+    private void releaseSlot() {
+        if (slotReleased.compareAndSet(false, true)) {
+            provider.releaseSlot();
+        }
+    }
+
+    private AttemptEnd encode(@Nullable Object value) {
+        try {
+            Payload payload =
+                    value instanceof Value ready ? ready.payload() : provider.owner().encode(value);
+            return new AttemptEnd.Returned(payload);
+        } catch (MpregException e) {
+            return unsendable(e);
+        } catch (RuntimeException e) {
+            provider.failures().failed(call.invocation(), e);
+            return unsendable(e);
+        }
+    }
+
+    private AttemptEnd unsendable(RuntimeException e) {
+        return new AttemptEnd.Raised(
+                "the result of '" + provider.offer().name() + "' cannot be sent: " + text(e));
+    }
+
+    private AttemptEnd failure(Throwable thrown) {
+        Throwable cause = thrown;
+        while (cause instanceof CompletionException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof MpregException typed) {
+            // Its message says everything; the log is for failures that nobody foresaw.
+            return typed.code() == ErrorCode.PROVIDER_UNREACHABLE
+                    ? new AttemptEnd.Lost(text(cause), true)
+                    : new AttemptEnd.Raised(text(cause));
+        }
+        provider.failures().failed(call.invocation(), cause);
+        return new AttemptEnd.Raised(text(cause));
+    }
+
+    private static String text(Throwable cause) {
+        String message = cause.getMessage();
+        return message == null || message.isEmpty() ? cause.getClass().getName() : message;
+    }
+}

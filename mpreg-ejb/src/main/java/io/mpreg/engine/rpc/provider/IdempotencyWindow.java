@@ -1,0 +1,151 @@
+package io.mpreg.engine.rpc.provider;
+
+import io.mpreg.api.Payload;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.time.Clock;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What a provider remembers of calls whose key can come again, so that each is executed once.
+ *
+ * <p>Calls that are under way and values are remembered, failures are not. A key that comes again
+ * with other arguments is another call.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class IdempotencyWindow {
+
+    private static final long MAX_BYTES = 4 << 20;
+
+    private final Clock clock;
+    private final int maxKeys;
+    private final long keepNanos;
+    private final LinkedHashMap<String, Entry> entries = new LinkedHashMap<>();
+    private final MemoryAccount account;
+    private long bytes;
+    private boolean closed;
+
+    /**
+     * @param account what the remembered values are booked on
+     */
+    IdempotencyWindow(Clock clock, int maxKeys, Duration keep, MemoryAccount account) {
+        this.account = account;
+        this.clock = clock;
+        this.maxKeys = maxKeys;
+        this.keepNanos = keep.toNanos();
+    }
+
+    /** A call's place in the window; the first one with a key executes it. */
+    record Claim(String key, boolean first, CompletableFuture<AttemptEnd> end) {}
+
+    Claim claim(Invocation invocation) {
+        byte[] digest = digest(invocation);
+        synchronized (this) {
+            expire();
+            Entry known = entries.get(invocation.key());
+            if (known != null && MessageDigest.isEqual(known.digest, digest)) {
+                return new Claim(invocation.key(), false, known.end);
+            }
+            Entry fresh = new Entry(digest, clock.nanos(), new CompletableFuture<>());
+            drop(invocation.key());
+            entries.put(invocation.key(), fresh);
+            return new Claim(invocation.key(), true, fresh.end);
+        }
+    }
+
+    /** Ends the first call with a key. */
+    void ended(Claim claim, AttemptEnd end) {
+        synchronized (this) {
+            Entry entry = entries.get(claim.key());
+            if (entry != null && entry.end == claim.end()) {
+                if (end instanceof AttemptEnd.Returned returned && !closed) {
+                    entry.size = returned.value().size();
+                    bytes += entry.size;
+                    account.add(entry.size);
+                    expire();
+                } else {
+                    drop(claim.key());
+                }
+            }
+        }
+        claim.end().complete(end);
+    }
+
+    private void expire() {
+        long now = clock.nanos();
+        Iterator<Map.Entry<String, Entry>> oldest = entries.entrySet().iterator();
+        while (oldest.hasNext()) {
+            Entry entry = oldest.next().getValue();
+            if (entries.size() <= maxKeys && bytes <= MAX_BYTES && now - entry.since < keepNanos) {
+                return;
+            }
+            release(entry);
+            oldest.remove();
+        }
+    }
+
+    private void drop(String key) {
+        Entry gone = entries.remove(key);
+        if (gone != null) {
+            release(gone);
+        }
+    }
+
+    private void release(Entry gone) {
+        if (gone.size > 0) {
+            bytes -= gone.size;
+            account.release(gone.size);
+        }
+    }
+
+    /** Forgets what is too old. */
+    synchronized void sweep() {
+        expire();
+    }
+
+    /** Forgets everything; calls that are under way end as they do. */
+    synchronized void close() {
+        closed = true;
+        entries.values().forEach(this::release);
+        entries.clear();
+    }
+
+    private static byte[] digest(Invocation invocation) {
+        try {
+            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            for (Payload arg : invocation.args()) {
+                add(sha, "", arg);
+            }
+            invocation.kwargs().forEach((name, arg) -> add(sha, name, arg));
+            return sha.digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+
+    private static void add(MessageDigest sha, String name, Payload arg) {
+        String head = name.length() + ":" + name + arg.contentType() + ":" + arg.size() + ":";
+        sha.update(head.getBytes(StandardCharsets.UTF_8));
+        sha.update(arg.bytes());
+    }
+
+    private static final class Entry {
+        private final byte[] digest;
+        private final long since;
+        private final CompletableFuture<AttemptEnd> end;
+        private int size;
+
+        Entry(byte[] digest, long since, CompletableFuture<AttemptEnd> end) {
+            this.digest = digest;
+            this.since = since;
+            this.end = end;
+        }
+    }
+}

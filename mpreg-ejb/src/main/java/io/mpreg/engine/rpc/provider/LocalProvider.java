@@ -1,0 +1,211 @@
+package io.mpreg.engine.rpc.provider;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.rpc.FunctionHandler;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.time.Clock;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * A function in this node.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; the function runs on the executor of
+ * the client that registered it.
+ */
+public final class LocalProvider implements Provider {
+
+    static final AttemptEnd UNREGISTERED =
+            new AttemptEnd.Lost("the provider was taken back", false);
+
+    private final String id;
+    private final FunctionOffer offer;
+    private final NodeInfo node;
+    private final ClientContext owner;
+    private final FunctionHandler handler;
+    private final Clock clock;
+    private final Bulkhead<FunctionRun> bulkhead;
+    private final IdempotencyWindow window;
+    private final FunctionFailureLog failures;
+    private final ProviderHealth health;
+    private final Relay relay;
+    private volatile boolean closed;
+
+    public LocalProvider(
+            String id,
+            FunctionOffer offer,
+            ClientContext owner,
+            FunctionHandler handler,
+            RpcHost host) {
+        this.id = id;
+        this.offer = offer;
+        this.owner = owner;
+        this.handler = handler;
+        this.node = host.node();
+        this.clock = host.platform().clock();
+        RpcSettings settings = host.settings();
+        int own = offer.spec().concurrency();
+        this.bulkhead =
+                new Bulkhead<>(own == 0 ? settings.concurrency() : own, settings.maxWaiting());
+        this.window =
+                new IdempotencyWindow(
+                        clock, settings.keyWindow(), settings.keyTime(), host.idempotencyMemory());
+        this.health = new ProviderHealth(clock);
+        this.relay = host.relay();
+        this.failures = new FunctionFailureLog(offer.name(), clock);
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public FunctionOffer offer() {
+        return offer;
+    }
+
+    @Override
+    public String node() {
+        return node.node();
+    }
+
+    @Override
+    public String cluster() {
+        return node.cluster();
+    }
+
+    @Override
+    public int outstanding() {
+        return bulkhead.outstanding();
+    }
+
+    @Override
+    public ProviderHealth health() {
+        return health;
+    }
+
+    @Override
+    public void invoke(Attempt call) {
+        if (!call.invocation().repeatable()) {
+            enter(new FunctionRun(this, call, call::end));
+            return;
+        }
+        IdempotencyWindow.Claim claim = window.claim(call.invocation());
+        if (!claim.first()) {
+            claim.end().thenAccept(call::end);
+            return;
+        }
+        enter(
+                new FunctionRun(
+                        this,
+                        call,
+                        end -> {
+                            window.ended(claim, end);
+                            call.end(end);
+                        }));
+    }
+
+    private void enter(FunctionRun run) {
+        switch (bulkhead.enter(run, run.call().invocation().priority())) {
+            case RUN -> submit(run);
+            case WAIT -> {
+                run.call().onCancel(() -> withdraw(run));
+                if (closed) {
+                    evictAll();
+                }
+            }
+            case REFUSED ->
+                    run.notStarted(
+                            new AttemptEnd.Refused(
+                                    "function '"
+                                            + offer.name()
+                                            + "' is at its capacity: "
+                                            + bulkhead.concurrency()
+                                            + " invocations run and "
+                                            + bulkhead.maxWaiting()
+                                            + " wait"));
+        }
+    }
+
+    /** Hands a run that has its place to the owner's executor. */
+    void submit(FunctionRun run) {
+        FunctionRun next = run;
+        while (next != null) {
+            if (relay.take(owner.callbacks(), next)) {
+                return;
+            }
+            try {
+                owner.callbacks().execute(next);
+                return;
+            } catch (RejectedExecutionException e) {
+                next.notStarted(
+                        new AttemptEnd.Lost(
+                                "the provider takes no more work: it is stopping", false));
+                next = bulkhead.leave();
+            }
+        }
+    }
+
+    private void withdraw(FunctionRun run) {
+        if (bulkhead.withdraw(run)) {
+            run.notStarted(new AttemptEnd.Lost("the call was cancelled before it ran", false));
+        }
+    }
+
+    /** Frees the place of a run that is over. */
+    void releaseSlot() {
+        FunctionRun next = bulkhead.leave();
+        if (next != null) {
+            submit(next);
+        }
+    }
+
+    @Override
+    public void sweep() {
+        window.sweep();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        evictAll();
+        window.close();
+    }
+
+    private void evictAll() {
+        for (FunctionRun run = bulkhead.evict(); run != null; run = bulkhead.evict()) {
+            run.notStarted(UNREGISTERED);
+        }
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    ClientContext owner() {
+        return owner;
+    }
+
+    FunctionHandler handler() {
+        return handler;
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    Relay relay() {
+        return relay;
+    }
+
+    FunctionFailureLog failures() {
+        return failures;
+    }
+
+    @Override
+    public long refused() {
+        return bulkhead.refused();
+    }
+}

@@ -1,0 +1,58 @@
+package io.mpreg.engine.rpc.provider;
+
+import io.mpreg.engine.time.Clock;
+import java.time.Duration;
+
+/**
+ * How reliable a provider was lately: 1 for one that answers, less for one that is lost or lets
+ * time run out. What an answer says does not matter.
+ *
+ * <p>Half of what it lacks comes back with every half-life, so that one that is avoided is tried
+ * again.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class ProviderHealth {
+
+    private static final double MIN_SCORE = 1.0 / 16;
+    private static final double GAIN = 0.25;
+    private static final double HALF_LIFE = Duration.ofSeconds(10).toNanos();
+
+    private final Clock clock;
+    private double penalty;
+    private long at;
+
+    public ProviderHealth(Clock clock) {
+        this.clock = clock;
+    }
+
+    public synchronized void answered() {
+        if (penalty > 0) {
+            recover();
+            penalty -= penalty * GAIN;
+        }
+    }
+
+    public synchronized void failed() {
+        recover();
+        penalty += (1 - penalty) / 2;
+    }
+
+    /** From 1/16 to 1, in steps, so that those that are about as good as each other are equals. */
+    public synchronized double score() {
+        if (penalty == 0) {
+            return 1;
+        }
+        recover();
+        return Math.max(MIN_SCORE, Math.rint((1 - penalty) / MIN_SCORE) * MIN_SCORE);
+    }
+
+    private void recover() {
+        long now = clock.nanos();
+        penalty *= Math.pow(0.5, (now - at) / HALF_LIFE);
+        at = now;
+        if (penalty < MIN_SCORE / 16) {
+            penalty = 0;
+        }
+    }
+}

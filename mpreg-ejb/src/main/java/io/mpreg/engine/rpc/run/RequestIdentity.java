@@ -1,0 +1,73 @@
+package io.mpreg.engine.rpc.run;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.topic.Escape;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * By what a request is known.
+ *
+ * @param requestId its own id
+ * @param correlationId what it shares with everything that it causes
+ * @param principal who asked, as the server has authenticated them; empty for nobody
+ * @param chosen whether the caller chose the request's id, so that it can come again
+ */
+public record RequestIdentity(
+        String requestId, String correlationId, String principal, boolean chosen) {
+
+    private static final int MAX_ID_LENGTH = 200;
+    private static final int MAX_CORRELATION_LENGTH = 256;
+    private static final int MAX_ESCAPED_BYTES = 400;
+
+    /** The ids that a request names; its correlation id may be that of the calling thread. */
+    public static RequestIdentity of(RpcRequest request, String principal, UlidSource ulids) {
+        Optional<String> correlation =
+                request.correlationId().isPresent()
+                        ? request.correlationId()
+                                .map(id -> checked("correlationId", id, MAX_CORRELATION_LENGTH))
+                        : Correlation.current().filter(id -> isValid(id, MAX_CORRELATION_LENGTH));
+        String fresh =
+                request.requestId().isPresent() && correlation.isPresent()
+                        ? ""
+                        : ulids.next().toString();
+        return new RequestIdentity(
+                request.requestId()
+                        .map(id -> checkedAsSegment(checked("requestId", id, MAX_ID_LENGTH)))
+                        .orElseGet(() -> MpregSystem.RPC.trackingPrefix() + fresh),
+                correlation.orElse(fresh),
+                principal,
+                request.requestId().isPresent());
+    }
+
+    /** An id that fits into a topic when it is escaped. */
+    private static String checkedAsSegment(String id) {
+        int bytes = Escape.segment(id).getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MAX_ESCAPED_BYTES) {
+            throw MpregRequestException.field(
+                    "requestId",
+                    "it has "
+                            + bytes
+                            + " bytes as a segment of a topic, at most "
+                            + MAX_ESCAPED_BYTES
+                            + " may be");
+        }
+        return id;
+    }
+
+    private static boolean isValid(String id, int longest) {
+        return !id.isBlank() && id.length() <= longest;
+    }
+
+    private static String checked(String field, String id, int longest) {
+        if (!isValid(id, longest)) {
+            throw MpregRequestException.field(
+                    field, "it must have 1 to " + longest + " characters, has " + id.length());
+        }
+        return id;
+    }
+}

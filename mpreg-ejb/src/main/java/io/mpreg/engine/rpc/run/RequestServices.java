@@ -1,0 +1,27 @@
+package io.mpreg.engine.rpc.run;
+
+import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.provider.ProviderSelector;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.time.Clock;
+
+/** What every request needs to run. */
+public record RequestServices(
+        RpcHost host,
+        ProviderSelector selector,
+        FunctionMeters meters,
+        EventWaitRegistry waits,
+        RecentProgress recent,
+        Results results,
+        CallTimeouts timeouts,
+        CommandDetails details) {
+
+    Clock clock() {
+        return host.platform().clock();
+    }
+
+    RpcSettings settings() {
+        return host.settings();
+    }
+}

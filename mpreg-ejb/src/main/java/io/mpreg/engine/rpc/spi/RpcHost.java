@@ -1,0 +1,29 @@
+package io.mpreg.engine.rpc.spi;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.route.Router;
+import io.mpreg.engine.rpc.provider.Relay;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.UlidSource;
+
+/**
+ * The node around RPC.
+ *
+ * @param memory the budget for what is kept on the heap
+ * @param requestMemory the account of open requests in it
+ * @param idempotencyMemory the account of values that providers remember under idempotency keys
+ */
+public record RpcHost(
+        RpcSettings settings,
+        NodeInfo node,
+        Platform platform,
+        UlidSource ulids,
+        Router router,
+        Monitor monitor,
+        MemoryBudget memory,
+        MemoryAccount requestMemory,
+        MemoryAccount idempotencyMemory,
+        Relay relay) {}
