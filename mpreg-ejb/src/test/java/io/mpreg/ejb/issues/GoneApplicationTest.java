@@ -100,7 +100,7 @@ class GoneApplicationTest {
                 ((Consumer<MpregNode>) application).accept(node);
             }
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError(e);
+            throw new IllegalStateException(e);
         }
     }
 

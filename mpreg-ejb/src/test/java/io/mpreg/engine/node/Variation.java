@@ -150,7 +150,7 @@ record Variation<T extends Record>(String path, T options) {
             component.getAccessor().setAccessible(true);
             return component.getAccessor().invoke(holder);
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError(component.toString(), e);
+            throw new IllegalStateException(component.toString(), e);
         }
     }
 
@@ -169,7 +169,7 @@ record Variation<T extends Record>(String path, T options) {
         try {
             return (T) base.getClass().getDeclaredConstructor(types).newInstance(values);
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError("no other " + changed, e);
+            throw new IllegalStateException("no other " + changed, e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.mpreg.bench.cache;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.peer.PeerLibrary;
@@ -149,7 +151,7 @@ public final class CacheWorkload implements Workload {
         settings.put("readShare", 0.95);
         settings.put("threads", 1);
         settings.put("monitor", monitored);
-        Series mpreg = results.get("mpreg");
+        Series mpreg = requireNonNull(results.get("mpreg"));
         lines.result(METRIC, mpreg, settings);
         results.forEach(
                 (peer, series) -> {

@@ -1,5 +1,7 @@
 package io.mpreg.bench.fuzz;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -112,7 +114,7 @@ final class Bystander implements AutoCloseable {
     }
 
     private long metric(String name) {
-        return ((Number) client.monitor().metrics().get(name)).longValue();
+        return ((Number) requireNonNull(client.monitor().metrics().get(name))).longValue();
     }
 
     int operations() {

@@ -149,10 +149,8 @@ public final class FuzzWorkload implements Workload {
     }
 
     private static void report(
-            Lines lines, String metric, double value, Map<String, Object> settings) {
-        Series series = new Series();
-        series.add(value);
-        lines.result(metric, series, settings);
+            Lines lines, String metric, Number value, Map<String, Object> settings) {
+        lines.result(metric, Series.of(value), settings);
     }
 
     /** The numbers of measured frames and of warm-up frames, which use another seed. */

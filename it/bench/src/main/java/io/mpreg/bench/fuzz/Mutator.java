@@ -81,30 +81,36 @@ final class Mutator {
         int at = random.nextInt(frame.length + 1);
         int to = Math.min(frame.length, at + random.nextInt(16));
         switch (random.nextInt(8)) {
-            case 0:
-            case 1:
+            case 0, 1 -> {
                 if (at < frame.length) {
                     frame[at] ^= (byte) (1 << random.nextInt(8));
                 }
                 return frame;
-            case 2:
+            }
+            case 2 -> {
                 if (at < frame.length) {
                     frame[at] = (byte) random.nextInt(256);
                 }
                 return frame;
-            case 3: // a piece is missing
+            }
+            case 3 -> { // a piece is missing
                 return joined(frame, 0, at, frame, to, frame.length);
-            case 4: // the end is missing
+            }
+            case 4 -> { // the end is missing
                 return Arrays.copyOf(frame, at);
-            case 5: // a piece comes twice
+            }
+            case 5 -> { // a piece comes twice
                 return joined(frame, 0, to, frame, at, frame.length);
-            case 6: // the beginning of one, the end of another
+            }
+            case 6 -> { // the beginning of one, the end of another
                 byte[] other = valid();
                 return joined(frame, 0, at, other, random.nextInt(other.length), other.length);
-            default:
+            }
+            default -> {
                 byte[] token = TOKENS.get(random.nextInt(TOKENS.size()));
                 byte[] begun = joined(frame, 0, at, token, 0, token.length);
                 return joined(begun, 0, begun.length, frame, to, frame.length);
+            }
         }
     }
 

@@ -61,7 +61,7 @@ final class RawSocket implements AutoCloseable {
             throw new IOException("the handshake was answered with " + status);
         }
         while (!line().isEmpty()) {
-            continue; // headers
+            // Skip the headers.
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mpreg.bench.fuzz;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
 import java.io.IOException;
@@ -35,7 +37,7 @@ final class ServerLogs {
         Pattern error = liberty ? LIBERTY_ERROR : WILDFLY_ERROR;
         try (Stream<Path> files = Files.walk(logs)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.getParent().endsWith("ffdc")) {
+                if (requireNonNull(file.getParent()).endsWith("ffdc")) {
                     recorded(file, found);
                 } else if (file.getFileName().toString().endsWith(".log")) {
                     scan(file, error, found);

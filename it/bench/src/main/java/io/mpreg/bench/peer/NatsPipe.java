@@ -87,7 +87,7 @@ public final class NatsPipe implements AutoCloseable {
     private void roundTrip() throws IOException {
         write("PING\r\n");
         while (!in.line().startsWith("PONG")) {
-            continue;
+            // Skip lines until the reply.
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mpreg.bench.pubsub;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.Message;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Subscription;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A check for losses and duplicates at the switch from replay to live messages. While several
@@ -47,19 +50,13 @@ public final class SeamWorkload implements Workload {
         settings.put("publishers", PUBLISHERS);
         settings.put("resubscriptions", report.subscriptions.get() - 1);
         settings.put("replayed", report.replayed);
-        lines.result("lost", once(report.lost()), settings);
-        lines.result("doubled", once(report.doubled.get()), settings);
-        lines.result("disordered", once(report.disordered.get()), settings);
-        lines.result("messages_per_s", once(each * PUBLISHERS / seconds), settings);
+        lines.result("lost", Series.of(report.lost()), settings);
+        lines.result("doubled", Series.of(report.doubled.get()), settings);
+        lines.result("disordered", Series.of(report.disordered.get()), settings);
+        lines.result("messages_per_s", Series.of(each * PUBLISHERS / seconds), settings);
         if (report.lost() + report.doubled.get() + report.disordered.get() > 0) {
             throw new IllegalStateException("the seam leaks: see the lines above");
         }
-    }
-
-    private static Series once(double value) {
-        Series series = new Series();
-        series.add(value);
-        return series;
     }
 
     /** The messages that the subscriber received over all its subscriptions. */
@@ -71,7 +68,7 @@ public final class SeamWorkload implements Workload {
         private final AtomicLong doubled = new AtomicLong();
         private final AtomicLong disordered = new AtomicLong();
         private final AtomicLong subscriptions = new AtomicLong();
-        private volatile Ulid last;
+        private volatile @Nullable Ulid last;
         private long replayed;
 
         Report(int each) {
@@ -116,7 +113,7 @@ public final class SeamWorkload implements Workload {
         /* One subscription at a time, and its end waits for the listener: no two threads here. */
         private void take(Message<Integer> message) {
             int publisher = message.topic().charAt(message.topic().length() - 1) - '0';
-            int number = message.body();
+            int number = requireNonNull(message.body());
             if (number < next[publisher]) {
                 doubled.incrementAndGet();
             } else {

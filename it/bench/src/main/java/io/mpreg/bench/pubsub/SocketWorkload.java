@@ -1,5 +1,7 @@
 package io.mpreg.bench.pubsub;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
@@ -133,6 +135,6 @@ public final class SocketWorkload implements Workload {
     }
 
     private double target(TopicSubject peer) {
-        return targets.getOrDefault(peer.name(), targets.get("nats"));
+        return requireNonNull(targets.getOrDefault(peer.name(), targets.get("nats")));
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Sends messages at a fixed rate regardless of refusals, as long as the calls return in time. */
 final class Producer extends Thread {
@@ -25,7 +26,7 @@ final class Producer extends Thread {
     private final AtomicLong open = new AtomicLong();
     private volatile long offered;
     private volatile long cpuNanos;
-    private volatile Throwable unexpected;
+    private volatile @Nullable Throwable unexpected;
 
     Producer(QueueClient queues, String queue, int bytes, double rate, int seconds) {
         super("producer");

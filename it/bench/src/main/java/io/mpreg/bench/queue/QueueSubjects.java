@@ -1,6 +1,5 @@
 package io.mpreg.bench.queue;
 
-import io.mpreg.bench.Options;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.report.Lines;
@@ -33,7 +32,7 @@ final class QueueSubjects implements AutoCloseable {
 
     private final Path root;
     private final Servers servers;
-    private final Options options;
+
     private final Lines lines;
     private final int bytes;
     private final int inFlight;
@@ -41,11 +40,10 @@ final class QueueSubjects implements AutoCloseable {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final List<QueueSubject> contenders = new ArrayList<>();
 
-    QueueSubjects(Path root, Options options, Lines lines, int bytes, int inFlight)
-            throws Exception {
+    QueueSubjects(Path root, Lines lines, int bytes, int inFlight) throws Exception {
         this.root = root;
         this.servers = new Servers(root);
-        this.options = options;
+
         this.lines = lines;
         this.bytes = bytes;
         this.inFlight = inFlight;

@@ -30,7 +30,7 @@ public final class QueueWorkload implements Workload {
         boolean socket = ways.contains(QueueSubject.SOCKET);
         int bytes = options.number("bytes", 1024);
         int inFlight = options.number("in-flight", 512);
-        try (QueueSubjects line = new QueueSubjects(root, options, lines, bytes, inFlight)) {
+        try (QueueSubjects line = new QueueSubjects(root, lines, bytes, inFlight)) {
             if (inVm) {
                 line.node();
             }

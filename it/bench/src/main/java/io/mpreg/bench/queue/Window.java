@@ -2,6 +2,7 @@ package io.mpreg.bench.queue;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A limit on the number of unconfirmed messages. */
 final class Window implements Broker.Confirmation {
@@ -10,7 +11,7 @@ final class Window implements Broker.Confirmation {
 
     private final int size;
     private final Semaphore room;
-    private volatile Throwable failure;
+    private volatile @Nullable Throwable failure;
 
     Window(int size) {
         this.size = size;

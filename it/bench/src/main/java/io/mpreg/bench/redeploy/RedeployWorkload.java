@@ -71,9 +71,9 @@ public final class RedeployWorkload implements Workload {
                 client.rpc().call("mpreg.echo", time);
                 servers.redeploy(node);
                 client.rpc().call("mpreg.echo", time);
-                threads.add(diagnostics.threads());
-                loaders.add(diagnostics.copiesOf(WITNESS));
-                files.add(diagnostics.openFiles());
+                threads.add((double) diagnostics.threads());
+                loaders.add((double) diagnostics.copiesOf(WITNESS));
+                files.add((double) diagnostics.openFiles());
                 if (time == 1) {
                     namesOfFirst.addAll(diagnostics.threadNames());
                 }

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Prints results for programs to standard output and progress for people to standard error. */
 public final class Lines {
@@ -37,7 +38,11 @@ public final class Lines {
     }
 
     private void result(
-            String subject, String peer, String metric, Series series, Map<String, ?> settings) {
+            String subject,
+            @Nullable String peer,
+            String metric,
+            Series series,
+            Map<String, ?> settings) {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("workload", workload);
         line.put("subject", subject);

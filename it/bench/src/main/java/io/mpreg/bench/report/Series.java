@@ -9,6 +9,12 @@ public final class Series {
 
     private final List<Double> rounds = new ArrayList<>();
 
+    public static Series of(Number value) {
+        Series series = new Series();
+        series.add(value.doubleValue());
+        return series;
+    }
+
     public void add(double value) {
         rounds.add(value);
     }

@@ -75,7 +75,7 @@ public final class RestartWorkload implements Workload {
             settings.put("confirmed", survivor.sent());
             settings.put("sentAgain", survivor.repeated());
             settings.put("deliveredAgain", survivor.again());
-            lines.result("confirmed_lost", one(lost), settings);
+            lines.result("confirmed_lost", Series.of(lost), settings);
             lines.result("all_restored_after_ready_ms", back, settings);
             if (lost > 0) {
                 throw new IllegalStateException(lost + " messages that were confirmed never came");
@@ -83,11 +83,5 @@ public final class RestartWorkload implements Workload {
         } finally {
             servers.stop(node);
         }
-    }
-
-    private static Series one(double value) {
-        Series series = new Series();
-        series.add(value);
-        return series;
     }
 }

@@ -1,5 +1,7 @@
 package io.mpreg.bench.restart;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -14,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Two clients that outlive server restarts. One registers a subscription, a consumer and a function
@@ -34,8 +37,8 @@ final class Survivor implements AutoCloseable {
     private final AtomicLong confirmed = new AtomicLong();
     private final AtomicLong repeated = new AtomicLong();
     private volatile boolean over;
-    private volatile Throwable failure;
-    private Thread sender;
+    private volatile @Nullable Throwable failure;
+    private final Thread sender = new Thread(this::send, "survivor-sender");
 
     Survivor(String webSocket) {
         RemoteOptions options =
@@ -65,8 +68,8 @@ final class Survivor implements AutoCloseable {
                 .rpc()
                 .register(
                         FunctionSpec.named(FUNCTION),
-                        call -> call.<Integer>arg(0, Integer.class) * 2);
-        sender = new Thread(this::send, "survivor-sender");
+                        call -> requireNonNull(call.<Integer>arg(0, Integer.class)) * 2);
+
         sender.setDaemon(true);
         sender.start();
     }

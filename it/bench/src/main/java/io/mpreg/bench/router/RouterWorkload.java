@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time to route a message, with a cached route and for a topic that was never routed before.
@@ -87,7 +88,7 @@ public final class RouterWorkload implements Workload {
             long nanos,
             Series times,
             boolean counts,
-            TopicPattern change) {
+            @Nullable TopicPattern change) {
         Subscriber passing = new Subscriber("passing");
         for (int warm = 0; warm < 3; warm++) {
             for (TopicName topic : topics) {

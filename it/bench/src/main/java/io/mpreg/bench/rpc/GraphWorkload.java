@@ -1,5 +1,7 @@
 package io.mpreg.bench.rpc;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -46,7 +48,10 @@ public final class GraphWorkload implements Workload {
             node.client()
                     .register(
                             FunctionSpec.named(UnevenGraph.FUNCTION),
-                            call -> work(call.command(), call.<Integer>arg(0, Integer.class)));
+                            call ->
+                                    work(
+                                            call.command(),
+                                            requireNonNull(call.<Integer>arg(0, Integer.class))));
             lines.progress("warming up");
             round(node, graph, runs);
             List.of(total, critical, byLevel).forEach(Series::clear);
@@ -106,7 +111,7 @@ public final class GraphWorkload implements Workload {
 
     private void work(UnevenGraph graph, String name) {
         try {
-            work(name, graph.tasks().get(name).ms());
+            work(name, requireNonNull(graph.tasks().get(name)).ms());
         } catch (InterruptedException e) {
             throw new IllegalStateException("interrupted", e);
         }

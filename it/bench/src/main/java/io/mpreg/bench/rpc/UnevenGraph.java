@@ -1,5 +1,7 @@
 package io.mpreg.bench.rpc;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
@@ -95,7 +97,7 @@ record UnevenGraph(Map<String, Task> tasks) {
         tasks.forEach(
                 (name, task) -> {
                     double start = task.needs().stream().mapToDouble(ends::get).max().orElse(0);
-                    ends.put(name, start + times.get(name));
+                    ends.put(name, start + requireNonNull(times.get(name)));
                 });
         return ends.values().stream().mapToDouble(end -> end).max().orElse(0);
     }

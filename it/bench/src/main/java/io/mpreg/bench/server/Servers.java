@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** Starts servers and remembers them by their process ids, until they are stopped. */
 public final class Servers {
 
-    private static final Duration START_LIMIT = Duration.ofSeconds(180);
+    private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
     private static final long POLL_MS = 200;
 
@@ -121,7 +121,7 @@ public final class Servers {
             try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return probe.getLocalPort();
             } catch (java.net.BindException e) {
-                continue; // taken: the next one
+                // The port is taken; try the next one.
             }
         }
         throw new IOException("no free port from " + wanted + " to " + (wanted + 99));

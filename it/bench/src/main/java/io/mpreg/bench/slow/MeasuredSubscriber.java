@@ -1,5 +1,7 @@
 package io.mpreg.bench.slow;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.topic.Publication;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -31,7 +33,9 @@ final class MeasuredSubscriber implements AutoCloseable {
     MeasuredSubscriber(String node) {
         publisher = MpregClients.connect(RemoteOptions.to(node).application("publisher"));
         subscriber = MpregClients.connect(RemoteOptions.to(node).application("subscriber"));
-        subscriber.topics().subscribe(TOPICS, String.class, message -> hear(message.body()));
+        subscriber
+                .topics()
+                .subscribe(TOPICS, String.class, message -> hear(requireNonNull(message.body())));
     }
 
     private void hear(String body) {
@@ -87,7 +91,8 @@ final class MeasuredSubscriber implements AutoCloseable {
 
     /** Returns the number of messages dropped for all slow subscribers. */
     long dropped() {
-        return ((Number) publisher.monitor().metrics().get("pubsub.dropped.oldest")).longValue();
+        return ((Number) requireNonNull(publisher.monitor().metrics().get("pubsub.dropped.oldest")))
+                .longValue();
     }
 
     /** Returns a latency percentile of the last round in milliseconds. */

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that subscribes to everything and reads either all of it or nothing; when the node cuts
@@ -84,7 +85,9 @@ final class RawSubscriber implements AutoCloseable {
     /** One connection. A deaf one stops reading after the replies to its two requests. */
     private static final class Connection implements WebSocket.Listener {
 
+        @SuppressWarnings("NullAway.Init") // set when the handshake completes
         private volatile WebSocket socket;
+
         private volatile boolean deaf;
         private volatile CompletableFuture<String> reply = new CompletableFuture<>();
         private final StringBuilder text = new StringBuilder();
@@ -99,7 +102,8 @@ final class RawSubscriber implements AutoCloseable {
         }
 
         @Override
-        public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
+        public @Nullable CompletionStage<?> onText(
+                WebSocket from, CharSequence data, boolean last) {
             text.append(data);
             if (last) {
                 reply.complete(text.toString());

@@ -82,10 +82,10 @@ public final class SlowWorkload implements Workload {
         }
         settings.put("cutOff", companies.stream().mapToInt(OtherSubscribers::cutOff).sum());
         companies.forEach(company -> company.report(lines, settings));
-        lines.result("missed_by_healthy", once(lost), settings);
-        lines.result("missed_warming_up", once(lostWarmingUp), settings);
-        lines.result("refused_publications", once(refused), settings);
-        lines.result("dropped_for_deaf", once(dropped), settings);
+        lines.result("missed_by_healthy", Series.of(lost), settings);
+        lines.result("missed_warming_up", Series.of(lostWarmingUp), settings);
+        lines.result("refused_publications", Series.of(refused), settings);
+        lines.result("dropped_for_deaf", Series.of(dropped), settings);
     }
 
     private static List<OtherSubscribers> companies(int deaf) {
@@ -93,11 +93,5 @@ public final class SlowWorkload implements Workload {
                 new OtherSubscribers("alone", 0, true),
                 new OtherSubscribers("beside_deaf", deaf, true),
                 new OtherSubscribers("beside_readers", deaf, false));
-    }
-
-    private static Series once(double value) {
-        Series series = new Series();
-        series.add(value);
-        return series;
     }
 }

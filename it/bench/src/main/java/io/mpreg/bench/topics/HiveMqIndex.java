@@ -85,7 +85,7 @@ final class HiveMqIndex implements TopicIndex {
     @Override
     public void add(Object pattern, String subscriber) throws Throwable {
         Object filter = (Object) topic.invokeExact((String) pattern);
-        boolean added = (boolean) add.invokeExact(subscriber, filter);
+        boolean unused = (boolean) add.invokeExact(subscriber, filter);
     }
 
     @Override

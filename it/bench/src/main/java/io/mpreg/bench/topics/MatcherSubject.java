@@ -14,6 +14,8 @@ final class MatcherSubject {
     private final Object[] topics;
     private final String[] texts;
     private int at;
+
+    @SuppressWarnings("UnusedVariable") // keeps the JIT compiler from removing the lookups
     private long matches;
 
     final Series perSecond = new Series();

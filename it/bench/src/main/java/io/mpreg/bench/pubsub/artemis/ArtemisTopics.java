@@ -11,6 +11,7 @@ import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
  * Embedded Artemis without persistence and, as its manual advises for throughput, without direct
  * delivery.
  */
+@SuppressWarnings("NullAway.Init") // start() sets the fields
 public final class ArtemisTopics implements TopicPeer {
 
     private ActiveMQServerImpl server;

@@ -14,6 +14,7 @@ import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
  * Embedded Artemis with the NIO journal, which is forced before non-transactional sends are
  * confirmed.
  */
+@SuppressWarnings("NullAway.Init") // start() sets the fields
 public final class ArtemisServer implements EmbeddedBroker {
 
     private ActiveMQServerImpl server;

@@ -1,5 +1,7 @@
 package io.mpreg.bench.queue.rabbitmq;
 
+import static java.util.Objects.requireNonNull;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -67,7 +69,7 @@ final class QuorumBroker implements Broker {
                 tell(settled.pollFirstEntry().getValue(), taken);
             }
         } else {
-            tell(unconfirmed.remove(number), taken);
+            tell(requireNonNull(unconfirmed.remove(number)), taken);
         }
     }
 

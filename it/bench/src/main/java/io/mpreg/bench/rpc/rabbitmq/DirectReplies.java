@@ -1,5 +1,7 @@
 package io.mpreg.bench.rpc.rabbitmq;
 
+import static java.util.Objects.requireNonNull;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -13,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Calls by a queue and direct replies, at a server that runs already. */
+@SuppressWarnings("NullAway.Init") // start() sets the fields
 public final class DirectReplies implements CallPeer {
 
     private static final String QUEUE = "bench.echo";
@@ -60,7 +63,7 @@ public final class DirectReplies implements CallPeer {
                 REPLIES,
                 true,
                 (tag, answer) ->
-                        open.remove(answer.getProperties().getCorrelationId())
+                        requireNonNull(open.remove(answer.getProperties().getCorrelationId()))
                                 .complete(answer.getBody().length),
                 tag -> {});
     }
@@ -74,7 +77,7 @@ public final class DirectReplies implements CallPeer {
                 new AMQP.BasicProperties.Builder().correlationId(id).replyTo(REPLIES).build();
         try {
             // A channel takes one publication at a time.
-            synchronized (questions) {
+            synchronized (this) {
                 questions.basicPublish("", QUEUE, properties, argument);
             }
         } catch (IOException e) {

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  * Two members of a cluster of Vert.x, which Hazelcast holds together; one calls, the other answers
  * on its event loop. With the defaults of Vert.x, bound to loopback.
  */
+@SuppressWarnings("NullAway.Init") // start() sets the fields
 public final class ClusteredBus implements CallPeer {
 
     private static final String ADDRESS = "bench.echo";
