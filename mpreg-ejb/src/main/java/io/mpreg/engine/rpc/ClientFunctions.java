@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
-import io.mpreg.engine.rpc.provider.LocalProvider;
+import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -74,8 +74,7 @@ final class ClientFunctions {
                             + "' already",
                     Map.of("function", spec.name(), "version", spec.version()));
         }
-        LocalProvider provider =
-                new LocalProvider("fn-" + host.ulids().next(), offer, owner, handler, host);
+        Provider provider = providers.createLocal(offer, owner, handler, host);
         try {
             providers.add(provider);
         } catch (MpregException e) {
@@ -100,12 +99,12 @@ final class ClientFunctions {
 
     private final class Registered implements Registration {
 
-        private final LocalProvider provider;
+        private final Provider provider;
         private final Provided entry;
         private final Runnable calls;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        Registered(LocalProvider provider, Provided entry, Runnable calls) {
+        Registered(Provider provider, Provided entry, Runnable calls) {
             this.calls = calls;
             this.provider = provider;
             this.entry = entry;

@@ -1,6 +1,5 @@
 package io.mpreg.engine.rpc;
 
-import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
@@ -22,7 +21,6 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.run.RequestFailures;
-import io.mpreg.engine.rpc.run.RequestInspector;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -33,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +43,7 @@ final class NodeRpcClient implements RpcClient {
     private final OpenRequests requests;
     private final ClientFunctions registry;
     private final Providers providers;
-    private final RequestInspector insight;
+
     private final Supplier<DurableCalls> durable;
     private final ClientContext context;
 
@@ -54,13 +51,12 @@ final class NodeRpcClient implements RpcClient {
             OpenRequests requests,
             ClientFunctions registry,
             Providers providers,
-            RequestInspector insight,
             Supplier<DurableCalls> durable,
             ClientContext context) {
         this.requests = requests;
         this.registry = registry;
         this.providers = providers;
-        this.insight = insight;
+
         this.durable = durable;
         this.context = context;
     }
@@ -112,7 +108,7 @@ final class NodeRpcClient implements RpcClient {
 
     private <T> CompletionStage<T> start(RpcRequest request, Function<RpcResult, T> answer) {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
-            return handed(() -> durable.get().execute(request, context), answer);
+            return startDurable(() -> durable.get().execute(request, context), answer);
         }
         OpenRequest execution;
         try {
@@ -120,72 +116,16 @@ final class NodeRpcClient implements RpcClient {
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return handed(
-                execution.result(),
-                answer,
-                execution.identity().correlationId(),
-                new Answered<>(execution));
+        return new CallerFuture<>(context, answer, execution).follow(execution.result());
     }
 
-    /** What the caller gets; giving it up gives the request up. */
-    private static final class Answered<T> extends CompletableFuture<T> {
-
-        private final OpenRequest execution;
-
-        Answered(OpenRequest execution) {
-            this.execution = execution;
-        }
-
-        @Override
-        public boolean cancel(boolean mayInterruptIfRunning) {
-            boolean first = super.cancel(mayInterruptIfRunning);
-            if (first) {
-                execution.cancel("the caller has cancelled the stage");
-            }
-            return first;
-        }
-    }
-
-    private <T, R> CompletableFuture<R> handed(
-            Supplier<CompletableFuture<T>> asked, Function<T, R> answer) {
+    private <T, R> CompletableFuture<R> startDurable(
+            Supplier<CompletableFuture<T>> start, Function<T, R> answer) {
         try {
-            return handed(
-                    asked.get(),
-                    answer,
-                    Correlation.current().orElse(null),
-                    new CompletableFuture<>());
+            return new CallerFuture<>(context, answer, null).follow(start.get());
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    /**
-     * Hands an answer to the caller: what it does with it runs on its own threads, and under the
-     * correlation id of the request.
-     */
-    private <T, R> CompletableFuture<R> handed(
-            CompletableFuture<T> asked,
-            Function<T, R> answer,
-            @Nullable String correlation,
-            CompletableFuture<R> answered) {
-        asked.whenComplete(
-                (result, error) -> {
-                    try {
-                        context.callbacks()
-                                .execute(
-                                        () -> {
-                                            Object before = Correlation.enter(correlation);
-                                            try {
-                                                complete(answered, answer, result, error);
-                                            } finally {
-                                                Correlation.leave(before);
-                                            }
-                                        });
-                    } catch (RejectedExecutionException e) {
-                        notHanded(answered, e);
-                    }
-                });
-        return answered;
     }
 
     @Override
@@ -195,40 +135,13 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
-        return handed(() -> durable.get().submit(request, context, Optional.empty()), id -> id);
+        return startDurable(
+                () -> durable.get().submit(request, context, Optional.empty()), id -> id);
     }
 
     @Override
     public Optional<RpcResult> result(String requestId) {
         return durable.get().result(requestId, context);
-    }
-
-    private static <T, R> void complete(
-            CompletableFuture<R> answered,
-            Function<T, R> answer,
-            @Nullable T result,
-            @Nullable Throwable error) {
-        if (result == null) {
-            answered.completeExceptionally(RequestFailures.typed(Objects.requireNonNull(error)));
-            return;
-        }
-        R value;
-        try {
-            value = answer.apply(result);
-        } catch (MpregException e) {
-            answered.completeExceptionally(e);
-            return;
-        }
-        answered.complete(value);
-    }
-
-    private static void notHanded(CompletableFuture<?> answered, Throwable error) {
-        answered.completeExceptionally(
-                MpregException.of(
-                        ErrorCode.UNAVAILABLE,
-                        "the caller's executor takes no more work",
-                        Map.of(),
-                        error));
     }
 
     @Override
@@ -256,16 +169,16 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public Optional<CommandProgress> progress(String commandId) {
-        return insight.progress(commandId);
+        return requests.progress(commandId);
     }
 
     @Override
     public List<CommandProgress> active() {
-        return insight.active();
+        return requests.active();
     }
 
     @Override
     public List<FunctionReport> analytics() {
-        return insight.functions();
+        return requests.analytics();
     }
 }

@@ -2,8 +2,6 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
-import io.mpreg.api.rpc.CommandProgress;
-import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
@@ -18,15 +16,7 @@ import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
-import io.mpreg.engine.rpc.provider.Relay;
-import io.mpreg.engine.rpc.run.CallTimeouts;
-import io.mpreg.engine.rpc.run.CommandDetails;
-import io.mpreg.engine.rpc.run.FunctionMeters;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.run.RecentProgress;
-import io.mpreg.engine.rpc.run.RequestInspector;
-import io.mpreg.engine.rpc.run.RequestServices;
-import io.mpreg.engine.rpc.run.Results;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -34,10 +24,8 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
-import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 
 /**
  * RPC of one node: functions, and requests that run graphs of calls of them.
@@ -54,12 +42,13 @@ public final class RpcEngine implements AutoCloseable {
     private final RpcHost host;
     private final Providers providers;
     private final EventWaitRegistry waits;
-    private final Results results = new Results();
+
     private final OpenRequests requests;
-    private final RequestInspector insight;
+
     private final ClientContext own;
     private final TopicTriggers topics;
     private volatile DurableCalls durable = DurableCalls.NONE;
+    private volatile ResultCache resultCache = ResultCache.NONE;
 
     public RpcEngine(
             RpcSettings settings,
@@ -82,43 +71,7 @@ public final class RpcEngine implements AutoCloseable {
             Router router,
             Monitor monitor,
             MemoryBudget memory) {
-        this(
-                settings,
-                node,
-                platform,
-                ulids,
-                router,
-                monitor,
-                memory,
-                new Random(ulids.next().low()));
-    }
-
-    /** An engine on its own, whose memory has no limit. */
-    public RpcEngine(
-            RpcSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor,
-            RandomGenerator random) {
-        this(settings, node, platform, ulids, router, monitor, MemoryBudget.unlimited(), random);
-    }
-
-    /**
-     * @param memory what requests and results are booked on that are kept on the heap
-     * @param random decides between providers that are equally good; must be safe for use by
-     *     several threads
-     */
-    public RpcEngine(
-            RpcSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor,
-            MemoryBudget memory,
-            RandomGenerator random) {
+        Random random = new Random(ulids.next().low());
         providers = new Providers(router);
         host =
                 new RpcHost(
@@ -130,23 +83,14 @@ public final class RpcEngine implements AutoCloseable {
                         monitor,
                         memory,
                         memory.account("rpc"),
-                        memory.account("rpc keys", bytes -> providers.sweep()),
-                        new Relay());
+                        memory.account("rpc keys", bytes -> providers.sweep()));
         waits = new EventWaitRegistry(host);
-        RecentProgress board = new RecentProgress();
-        FunctionMeters analytics = new FunctionMeters();
         requests =
                 new OpenRequests(
-                        new RequestServices(
-                                host,
-                                new ProviderSelector(router, node, providers, random),
-                                analytics,
-                                waits,
-                                board,
-                                results,
-                                new CallTimeouts(platform.timers(), platform.clock()),
-                                new CommandDetails()));
-        insight = new RequestInspector(platform.clock(), requests, analytics, board);
+                        host,
+                        new ProviderSelector(router, node, providers, random),
+                        waits,
+                        () -> resultCache);
         own =
                 new ClientContext(
                         Caller.NODE,
@@ -163,7 +107,6 @@ public final class RpcEngine implements AutoCloseable {
                 requests,
                 new ClientFunctions(host, requests, providers, topics, context),
                 providers,
-                insight,
                 () -> durable,
                 context);
     }
@@ -187,7 +130,9 @@ public final class RpcEngine implements AutoCloseable {
      * @param visitor reads what is in a queue
      */
     public void keepRequestsIn(Function<ClientContext, QueueClient> queues, QueueVisitor visitor) {
-        durable = new QueuedCalls(host, requests, queues.apply(own), visitor, topics, own).open();
+        durable =
+                new QueuedCalls(host, requests, queues.apply(own), visitor, topics::publish, own)
+                        .open();
     }
 
     /** Publishes the end of every command from now on, also of requests without progress. */
@@ -195,34 +140,9 @@ public final class RpcEngine implements AutoCloseable {
         waits.publishCommandEnds();
     }
 
-    /** How the calls of each function went, those that took the most time first. */
-    public List<FunctionReport> analytics() {
-        return insight.functions();
-    }
-
-    /** The commands that run at present, as of some moment during the call for each. */
-    public List<CommandProgress> active() {
-        return insight.active();
-    }
-
-    /** How many requests are open. */
-    public int openRequests() {
-        return requests.open().size();
-    }
-
-    /** How many events commands wait for. */
-    public int awaitedEvents() {
-        return waits.waiting();
-    }
-
-    /** How many invocations found their provider full. */
-    public long refusedInvocations() {
-        return providers.refused();
-    }
-
     /** Says where results of cacheable functions are kept; nowhere until then. */
     public void keepResultsIn(ResultCache cache) {
-        results.keepIn(cache);
+        resultCache = cache;
     }
 
     @Override

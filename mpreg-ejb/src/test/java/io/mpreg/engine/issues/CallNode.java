@@ -65,15 +65,7 @@ final class CallNode {
                         monitor,
                         store);
         exchange.keepPublicationsIn(queueing::existing);
-        engine =
-                new RpcEngine(
-                        RpcSettings.defaults(),
-                        NODE,
-                        platform,
-                        ulids,
-                        router,
-                        monitor,
-                        new Random(2));
+        engine = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
         engine.callFrom(exchange::client, topicRpc);
         engine.keepRequestsIn(queueing::client, queueing::visit);
         ClientContext context = context("test");

@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.rpc.RpcFixture;
+import io.mpreg.engine.rpc.RpcProbe;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import io.mpreg.wire.Fields;
@@ -44,7 +45,7 @@ class EventsInArgumentsTest {
             assertThat(result).isNotDone();
             bench.publish("mpreg.queue.ship.completed", "{\"payload\":\"box\"}", Headers.NONE);
             assertThat(result.join().result("a")).hasToString("[7,[{\"who\":\"ann\"}],\"box\"]");
-            assertThat(bench.engine.awaitedEvents()).isZero();
+            assertThat(RpcProbe.awaitedEvents(bench.engine)).isZero();
         }
     }
 

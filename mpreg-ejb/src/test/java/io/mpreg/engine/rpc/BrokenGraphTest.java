@@ -29,7 +29,7 @@ class BrokenGraphTest {
     void nothingRan() {
         bench.scheduler.drain();
         assertThat(bench.events).isEmpty();
-        assertThat(bench.engine.openRequests()).isZero();
+        assertThat(RpcProbe.openRequests(bench.engine)).isZero();
         assertThat(bench.time.pending()).isZero();
     }
 

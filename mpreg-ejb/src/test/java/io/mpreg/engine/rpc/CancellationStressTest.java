@@ -97,7 +97,7 @@ class CancellationStressTest {
                             .isEqualTo(CommandStatus.SUCCEEDED);
                 }
             }
-            assertThat(engine.openRequests()).isZero();
+            assertThat(RpcProbe.openRequests(engine)).isZero();
             assertThat(router.registered).hasValue(baseline);
             for (int i = 0; i < 10; i++) {
                 assertThat(
@@ -106,7 +106,7 @@ class CancellationStressTest {
                                         .get(20, TimeUnit.SECONDS))
                         .hasToString(Integer.toString(i % 2));
             }
-            assertThat(engine.analytics()).allMatch(report -> report.inFlight() == 0);
+            assertThat(client.analytics()).allMatch(report -> report.inFlight() == 0);
             engine.close();
         } finally {
             pool.shutdownNow();

@@ -311,7 +311,7 @@ class DurableRequestTest {
             assertThat(result.successRate()).as("seed %s, %s", seed, id).isEqualTo(100);
             assertThat(runs.get(id + ":b")).as("seed %s, %s", seed, id).isPositive();
         }
-        assertThat(node.rpc.openRequests()).as("seed %s", seed).isZero();
+        assertThat(RpcProbe.openRequests(node.rpc)).as("seed %s", seed).isZero();
     }
 
     private static void provide(DurableRpcFixture node, Random random, Map<String, Integer> runs) {

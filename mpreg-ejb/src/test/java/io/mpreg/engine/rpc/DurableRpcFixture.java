@@ -67,15 +67,7 @@ final class DurableRpcFixture {
                         router,
                         Monitor.OFF,
                         journal == null ? store : journal.store());
-        rpc =
-                new RpcEngine(
-                        RpcSettings.defaults(),
-                        NODE,
-                        platform,
-                        ulids,
-                        router,
-                        Monitor.OFF,
-                        new Random(seed + starts));
+        rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF);
         rpc.keepRequestsIn(queues::client, queues::visit);
         client = rpc.client(context(Caller.local("app")));
     }

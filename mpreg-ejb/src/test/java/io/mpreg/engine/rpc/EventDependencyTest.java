@@ -33,7 +33,7 @@ class EventDependencyTest {
     @AfterEach
     void nothingIsLeft() {
         assertThat(bench.router.registered).hasValue(baseline);
-        assertThat(bench.engine.awaitedEvents()).isZero();
+        assertThat(RpcProbe.awaitedEvents(bench.engine)).isZero();
         assertThat(bench.time.pending()).isZero();
     }
 
@@ -311,7 +311,7 @@ class EventDependencyTest {
                 catchThrowableOfType(
                         MpregException.class, () -> bench.client.execute(RpcRequest.of(waiting)));
         assertThat(error.code()).isEqualTo(ErrorCode.LIMIT_REACHED);
-        assertThat(bench.engine.openRequests()).isEqualTo(1000);
+        assertThat(RpcProbe.openRequests(bench.engine)).isEqualTo(1000);
         publish("x", "1");
         assertThat(open).allMatch(CompletableFuture::isDone);
     }

@@ -69,7 +69,7 @@ class ExecutionStressTest {
                         results.get(i).toCompletableFuture().get(20, TimeUnit.SECONDS));
             }
             assertThat(function.runs.values()).containsOnly(1);
-            assertThat(engine.openRequests()).isZero();
+            assertThat(RpcProbe.openRequests(engine)).isZero();
             engine.close();
         } finally {
             pool.shutdownNow();

@@ -48,7 +48,7 @@ class NestedCallTest {
         assertThat(inner.get(0).isCancelled()).isTrue();
         assertThat(result.join().outcomes().get("a").error().orElseThrow().code())
                 .isEqualTo("MPREG-1004");
-        assertThat(bench.engine.openRequests()).isZero();
+        assertThat(RpcProbe.openRequests(bench.engine)).isZero();
     }
 
     @Test

@@ -250,7 +250,8 @@ class OutcomeTest {
                                 d.keyTime(),
                                 d.progressInterval(),
                                 0,
-                                d.eventTimeout()));
+                                d.eventTimeout(),
+                                d.durable()));
         small.client.register(FunctionSpec.named("slow"), this::pending);
         small.start(RpcRequest.of(Command.of("a", "slow")));
         MpregException error =
@@ -278,7 +279,8 @@ class OutcomeTest {
                                 d.keyTime(),
                                 d.progressInterval(),
                                 0,
-                                d.eventTimeout()));
+                                d.eventTimeout(),
+                                d.durable()));
         small.client.register(FunctionSpec.named("slow"), this::pending);
         CompletableFuture<RpcResult> result =
                 small.start(
@@ -293,7 +295,9 @@ class OutcomeTest {
         answers.get(1).complete(2);
         small.scheduler.drain();
         failed(result.join(), "c", ErrorCode.LIMIT_REACHED, "1 invocations run and 1 wait");
-        assertThat(small.engine.refusedInvocations()).isEqualTo(1);
+        assertThat(result.join().outcomes().values())
+                .filteredOn(o -> o.error().isPresent())
+                .hasSize(1);
     }
 
     @Test

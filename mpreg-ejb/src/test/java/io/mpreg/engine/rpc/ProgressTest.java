@@ -206,7 +206,7 @@ class ProgressTest {
                 bench.start(RpcRequest.of(Command.of("a", "f")).requestId("r1").progress(true));
         assertThat(heard).hasSize(1);
         assertThat(heard.get(0).payload().text()).contains("\"percent\":10.0,\"step\":\"reading\"");
-        assertThat(bench.engine.active())
+        assertThat(bench.client.active())
                 .containsExactly(
                         new CommandProgress(
                                 "r1", "a", "f", "n1", Optional.empty(), 10, "reading", 0));
@@ -225,7 +225,7 @@ class ProgressTest {
         assertThat(heard).hasSize(4);
         assertThat(result).isDone();
         assertThat(bench.time.pending()).isZero();
-        assertThat(bench.engine.active()).isEmpty();
+        assertThat(bench.client.active()).isEmpty();
         assertThat(bench.client.progress("r1:a"))
                 .as("the latest of a command that ended")
                 .contains(

@@ -182,7 +182,7 @@ class ProviderChoiceTest {
     @Test
     void callsAreCounted() {
         bench.run(Command.of("a", "mpreg.echo", 1), Command.of("b", "mpreg.fail"));
-        assertThat(bench.engine.analytics())
+        assertThat(bench.client.analytics())
                 .extracting(
                         FunctionReport::function,
                         FunctionReport::calls,

@@ -35,7 +35,8 @@ class RandomGraphTest {
                 d.keyTime(),
                 d.progressInterval(),
                 d.maxEventWaits(),
-                d.eventTimeout());
+                d.eventTimeout(),
+                d.durable());
     }
 
     @Test
@@ -66,7 +67,7 @@ class RandomGraphTest {
                                             .filter(s -> s != CommandStatus.SKIPPED)
                                             .count());
             assertThat(bench.time.pending()).as("seed %s", seed).isZero();
-            assertThat(bench.engine.openRequests()).as("seed %s", seed).isZero();
+            assertThat(RpcProbe.openRequests(bench.engine)).as("seed %s", seed).isZero();
         }
     }
 
@@ -149,8 +150,8 @@ class RandomGraphTest {
             assertThat(result).as("seed %s", seed).isDone();
             assertThat(result.join().outcomes()).as("seed %s", seed).hasSize(graph.size);
             assertThat(bench.router.registered.get()).as("seed %s", seed).isEqualTo(baseline);
-            assertThat(bench.engine.awaitedEvents()).as("seed %s", seed).isZero();
-            assertThat(bench.engine.openRequests()).as("seed %s", seed).isZero();
+            assertThat(RpcProbe.awaitedEvents(bench.engine)).as("seed %s", seed).isZero();
+            assertThat(RpcProbe.openRequests(bench.engine)).as("seed %s", seed).isZero();
             assertThat(bench.time.pending()).as("seed %s", seed).isZero();
             bench.events.clear();
             function.runs.clear();

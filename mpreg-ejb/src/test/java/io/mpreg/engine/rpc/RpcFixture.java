@@ -57,8 +57,7 @@ public final class RpcFixture {
                         new Platform(clock(), time, scheduler, Thread::new),
                         ulids,
                         router,
-                        monitor(),
-                        new Random(seed));
+                        monitor());
         client = engine.client(context("app"));
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.rpc.RpcProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -262,7 +263,7 @@ class RpcOperationsTest {
         Object invocation = provider.push("rpc.invoke").get("invocation");
         caller.cut();
         assertThat(provider.push("rpc.cancelled")).containsEntry("invocation", invocation);
-        assertThat(node.rpc.openRequests()).isZero();
+        assertThat(RpcProbe.openRequests(node.rpc)).isZero();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.rpc.RpcProbe;
 import io.mpreg.wire.json.Json;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -134,7 +135,7 @@ class SessionFuzzTest {
                     .forEach(queue -> tidy.ok("queue.delete", "queue", queue));
             node.cache.regions().forEach(r -> node.connect().ok("cache.clear", "region", r));
         }
-        assertThat(node.rpc.openRequests()).isZero();
+        assertThat(RpcProbe.openRequests(node.rpc)).isZero();
         assertThat(node.exchange.statistics().subscriptions()).isZero();
     }
 

@@ -81,15 +81,7 @@ public final class SessionNode implements AutoCloseable {
         UlidSource ulids = new UlidSource(time, new Random(1));
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
         exchange = new Exchange(pubSub, NODE, platform, ulids, router, monitor);
-        rpc =
-                new RpcEngine(
-                        RpcSettings.defaults(),
-                        NODE,
-                        platform,
-                        ulids,
-                        router,
-                        monitor,
-                        new Random(2));
+        rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
         cache = new CacheEngine(CacheSettings.defaults(), NODE, platform, ulids, router, monitor);
         queues =
                 new QueueEngine(

@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventWait implements Receiver {
 
-    /** How many events one batch can hold. */
-    public static final int MAX_BATCH = 1000;
-
     /** The bytes with which a batch is full whatever its count; so it is when memory runs out. */
     private static final long MAX_BATCH_BYTES = 4 << 20;
 
@@ -150,7 +147,8 @@ public final class EventWait implements Receiver {
             batch.add(PayloadTrees.leaf(value));
             boolean fits = host.requestMemory().reserve(value.size());
             batchBytes += fits ? value.size() : 0;
-            int full = plan.spec().batchCount() == 0 ? MAX_BATCH : plan.spec().batchCount();
+            int full =
+                    plan.spec().batchCount() == 0 ? EventPlan.MAX_BATCH : plan.spec().batchCount();
             if (fits && batch.size() < full && batchBytes < MAX_BATCH_BYTES) {
                 if (batch.size() == 1 && !within.isZero()) {
                     cancel(timeout);

@@ -63,11 +63,6 @@ public final class EventWaitRegistry {
         return commands.get() > 0;
     }
 
-    /** How many events are waited for. */
-    public int waiting() {
-        return waiting.get();
-    }
-
     private static boolean isCommand(EventPlan event) {
         return event.spec().type() == EventDependency.Type.RPC_COMMAND;
     }

@@ -20,8 +20,6 @@ import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
-import io.mpreg.engine.rpc.spi.RpcSettings;
-import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
@@ -69,7 +67,7 @@ public final class QueuedCalls implements DurableCalls {
             OpenRequests requests,
             QueueClient queues,
             QueueVisitor visitor,
-            TopicTriggers topics,
+            ResultPublication.Publisher topics,
             ClientContext own) {
         this.host = host;
         this.requests = requests;
@@ -116,11 +114,7 @@ public final class QueuedCalls implements DurableCalls {
 
     @Override
     public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
-        Duration time =
-                RpcSettings.bounded(
-                        requests.withinDeadline(request)
-                                .timeout()
-                                .orElse(requests.settings().requestTimeout()));
+        Duration time = host.settings().timeoutOf(requests.withinDeadline(request));
         PendingCall ticket = accept(request, caller, Optional.empty());
         CompletableFuture<RpcResult> result =
                 ticket.stored()
@@ -289,11 +283,6 @@ public final class QueuedCalls implements DurableCalls {
         }
         return ResultStore.first(visitor, QUEUE, StoredCallRunner.REQUEST, requestId)
                 .map(StoredCall::read);
-    }
-
-    /** How many kept requests the node has in hand. */
-    int inHand() {
-        return tickets.size();
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The publication of what a function returns that a topic has called.
@@ -49,5 +51,19 @@ public record ResultPublication(String topic, Guarantee guarantee, Ulid messageI
         return provider.principal().isEmpty()
                 ? plain
                 : plain.header(Headers.PRINCIPAL, provider.principal());
+    }
+
+    /** Whether a function has returned nothing, which is not published. */
+    public static boolean isNothing(Payload value) {
+        return value.isJson()
+                && value.sizeBound() == Payload.NULL.size()
+                && value.equals(Payload.NULL);
+    }
+
+    /** The publisher of the values that durable calls return. */
+    @FunctionalInterface
+    public interface Publisher {
+        CompletionStage<PublishReceipt> publish(
+                ResultPublication publication, Payload value, String correlationId);
     }
 }

@@ -7,7 +7,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.PublishReceipt;
@@ -15,18 +17,16 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.run.Report;
 import io.mpreg.engine.rpc.run.RequestFailures;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcHost;
-import io.mpreg.engine.rpc.spi.RpcSettings;
-import io.mpreg.engine.rpc.trigger.TopicTrigger;
-import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.ResultForm;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +60,7 @@ final class StoredCallRunner {
     private final DurableSettings settings;
     private final ResultStore shelf;
     private final Map<String, PendingCall> tickets;
-    private final TopicTriggers topics;
+    private final ResultPublication.Publisher topics;
     private final ClientContext own;
     private volatile boolean closed;
 
@@ -74,7 +74,7 @@ final class StoredCallRunner {
             DurableSettings settings,
             ResultStore shelf,
             Map<String, PendingCall> tickets,
-            TopicTriggers topics,
+            ResultPublication.Publisher topics,
             ClientContext own) {
         this.host = host;
         this.requests = requests;
@@ -149,8 +149,7 @@ final class StoredCallRunner {
     }
 
     private Duration time(StoredCall call) {
-        return RpcSettings.bounded(
-                call.request().timeout().orElse(requests.settings().requestTimeout()));
+        return host.settings().timeoutOf(call.request());
     }
 
     private void ended(PendingCall ticket, RpcResult result) {
@@ -171,7 +170,7 @@ final class StoredCallRunner {
         Optional<Payload> value =
                 result.results().values().stream()
                         .map(Value::payload)
-                        .filter(payload -> !TopicTrigger.isNothing(payload))
+                        .filter(payload -> !ResultPublication.isNothing(payload))
                         .findFirst();
         Optional<ResultPublication> onward = ticket.call().publication();
         if (closed || onward.isEmpty() || value.isEmpty()) {
@@ -284,7 +283,7 @@ final class StoredCallRunner {
     private RpcResult failedResult(PendingCall ticket, MpregException error) {
         RpcRequest request = ticket.call().request();
         Map<String, Integer> levels = ticket.levels();
-        return Report.uniform(
+        return failedResult(
                 request, error, host.node().node(), levels == null ? levels(request) : levels);
     }
 
@@ -294,5 +293,41 @@ final class StoredCallRunner {
         } catch (MpregException e) {
             return Map.of();
         }
+    }
+
+    /** What the caller gets of a request that could not be run at all. */
+    private static RpcResult failedResult(
+            RpcRequest request, MpregException error, String node, Map<String, Integer> levels) {
+        CommandStatus status =
+                switch (error.code()) {
+                    case CANCELLED -> CommandStatus.CANCELLED;
+                    case CALL_TIMED_OUT -> CommandStatus.TIMED_OUT;
+                    default -> CommandStatus.FAILED;
+                };
+        Map<String, CommandOutcome> outcomes = new LinkedHashMap<>();
+        for (Command command : request.commands()) {
+            outcomes.put(
+                    command.name(),
+                    new CommandOutcome(
+                            status,
+                            Optional.empty(),
+                            Optional.of(
+                                    new CommandOutcome.Error(
+                                            error.code().id(), String.valueOf(error.getMessage()))),
+                            Optional.empty(),
+                            levels.getOrDefault(command.name(), 0),
+                            node,
+                            0,
+                            0,
+                            0));
+        }
+        return new RpcResult(
+                request.requestId().orElse(""),
+                request.correlationId().orElse(""),
+                Map.of(),
+                outcomes,
+                outcomes.isEmpty() ? 100 : 0,
+                List.of(),
+                Optional.empty());
     }
 }

@@ -36,6 +36,9 @@ public record EventPlan(
         Duration timeout,
         Optional<Payload> fallback) {
 
+    /** The maximum number of events in a batch. */
+    public static final int MAX_BATCH = 1000;
+
     /** Whether the value is a list of events. */
     public boolean isBatch() {
         return spec.batchCount() > 0 || !spec.batchTime().isZero();

@@ -4,7 +4,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.await.EventWait;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
@@ -110,9 +109,9 @@ final class EventPlanner {
                 throw MpregRequestException.field(
                         where + ".batch", "a batch needs a count or a time");
             }
-            if (event.batchCount() > EventWait.MAX_BATCH) {
+            if (event.batchCount() > EventPlan.MAX_BATCH) {
                 throw MpregRequestException.field(
-                        where + ".batch", "at most " + EventWait.MAX_BATCH + " events can be one");
+                        where + ".batch", "at most " + EventPlan.MAX_BATCH + " events can be one");
             }
         }
         if (event.strategy() == Strategy.CONDITIONAL && event.conditions().isEmpty()) {

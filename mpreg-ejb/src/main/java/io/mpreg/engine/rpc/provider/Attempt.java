@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.provider;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One attempt to run a command at a provider.
@@ -11,9 +10,12 @@ import java.util.function.Consumer;
  */
 public final class Attempt {
 
-    /** Hears how far a call is. */
-    public interface Progress {
-        void at(double percent, String step);
+    /** The receiver of an attempt's progress and result; called on any thread. */
+    public interface Listener {
+        void progressed(double percent, String step);
+
+        /** Handles the result; called once, unless the attempt was cancelled. */
+        void attemptEnded(Invocation invocation, AttemptEnd end);
     }
 
     private enum State {
@@ -23,16 +25,14 @@ public final class Attempt {
     }
 
     private final Invocation invocation;
-    private final Consumer<AttemptEnd> ended;
-    private final Progress progress;
+    private final Listener listener;
     private final Object lock = new Object();
     private final List<Runnable> cancelActions = new ArrayList<>(1);
     private volatile State state = State.OPEN;
 
-    public Attempt(Invocation invocation, Progress progress, Consumer<AttemptEnd> ended) {
+    public Attempt(Invocation invocation, Listener listener) {
         this.invocation = invocation;
-        this.progress = progress;
-        this.ended = ended;
+        this.listener = listener;
     }
 
     Invocation invocation() {
@@ -57,7 +57,7 @@ public final class Attempt {
             state = State.ENDED;
             cancelActions.clear();
         }
-        ended.accept(end);
+        listener.attemptEnded(invocation, end);
     }
 
     /** Gives the call up and tells those who asked to be told; its end is not reported. */
@@ -93,7 +93,7 @@ public final class Attempt {
     /** Reports how far it is; nothing happens if it is over. */
     void progress(double percent, String step) {
         if (state == State.OPEN) {
-            progress.at(percent, step);
+            listener.progressed(percent, step);
         }
     }
 }

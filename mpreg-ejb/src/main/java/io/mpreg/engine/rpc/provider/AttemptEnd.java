@@ -1,50 +1,46 @@
 package io.mpreg.engine.rpc.provider;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
-import java.util.function.Function;
+import io.mpreg.engine.rpc.graph.CommandEnd;
 
-/** How a call ended at its provider. */
+/** The result of one attempt at a provider. */
 public sealed interface AttemptEnd {
 
-    <T> T fold(
-            Function<Returned, T> returned,
-            Function<Raised, T> raised,
-            Function<Refused, T> refused,
-            Function<Lost, T> lost);
+    /** Returns the outcome of the command if this attempt is its last. */
+    CommandEnd outcome();
+
+    /** Returns whether it is safe to try another provider. */
+    default boolean allowsFailOver(boolean idempotent) {
+        return false;
+    }
 
     /** The function returned a value. */
     record Returned(Payload value) implements AttemptEnd {
         @Override
-        public <T> T fold(
-                Function<Returned, T> returned,
-                Function<Raised, T> raised,
-                Function<Refused, T> refused,
-                Function<Lost, T> lost) {
-            return returned.apply(this);
+        public CommandEnd outcome() {
+            return new CommandEnd.Succeeded(value);
         }
     }
 
     /** The function failed. */
     record Raised(String message) implements AttemptEnd {
         @Override
-        public <T> T fold(
-                Function<Returned, T> returned,
-                Function<Raised, T> raised,
-                Function<Refused, T> refused,
-                Function<Lost, T> lost) {
-            return raised.apply(this);
+        public CommandEnd outcome() {
+            return new CommandEnd.Failed(ErrorCode.EXECUTION_FAILED, message);
         }
     }
 
     /** The provider is full; the function did not run. */
     record Refused(String message) implements AttemptEnd {
         @Override
-        public <T> T fold(
-                Function<Returned, T> returned,
-                Function<Raised, T> raised,
-                Function<Refused, T> refused,
-                Function<Lost, T> lost) {
-            return refused.apply(this);
+        public CommandEnd outcome() {
+            return new CommandEnd.Failed(ErrorCode.LIMIT_REACHED, message);
+        }
+
+        @Override
+        public boolean allowsFailOver(boolean idempotent) {
+            return true;
         }
     }
 
@@ -55,12 +51,13 @@ public sealed interface AttemptEnd {
      */
     record Lost(String message, boolean started) implements AttemptEnd {
         @Override
-        public <T> T fold(
-                Function<Returned, T> returned,
-                Function<Raised, T> raised,
-                Function<Refused, T> refused,
-                Function<Lost, T> lost) {
-            return lost.apply(this);
+        public CommandEnd outcome() {
+            return new CommandEnd.Failed(ErrorCode.PROVIDER_UNREACHABLE, message);
+        }
+
+        @Override
+        public boolean allowsFailOver(boolean idempotent) {
+            return !started || idempotent;
         }
     }
 }

@@ -23,7 +23,6 @@ final class Bulkhead<T> {
     private final int maxWaiting;
     private final PriorityFifo<T> waiting = new PriorityFifo<>();
     private int running;
-    private long refused;
 
     Bulkhead(int concurrency, int maxWaiting) {
         this.concurrency = concurrency;
@@ -44,7 +43,7 @@ final class Bulkhead<T> {
             waiting.add(task, priority);
             return Admission.WAIT;
         }
-        refused++;
+
         return Admission.REFUSED;
     }
 
@@ -77,10 +76,5 @@ final class Bulkhead<T> {
 
     int maxWaiting() {
         return maxWaiting;
-    }
-
-    /** How many tasks found it full. */
-    synchronized long refused() {
-        return refused;
     }
 }

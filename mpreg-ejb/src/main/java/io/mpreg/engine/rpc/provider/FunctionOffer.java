@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.provider;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.name.Version;
@@ -98,5 +99,14 @@ public record FunctionOffer(FunctionSpec spec, String functionId, Version versio
                 spec.parameters(),
                 spec.result(),
                 nodes);
+    }
+
+    /** Returns the key of an invocation's result in the result cache. */
+    public ResultCache.Key cacheKey(Invocation invocation) {
+        return new ResultCache.Key(
+                name(),
+                version.major() + "-" + version.minor() + "-" + version.patch(),
+                invocation.args(),
+                invocation.kwargs());
     }
 }

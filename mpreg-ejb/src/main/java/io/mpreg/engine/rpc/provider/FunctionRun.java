@@ -5,9 +5,13 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.concurrent.Gatherer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,14 +60,46 @@ final class FunctionRun implements Runnable {
 
     /** Runs the function; what its end allows to start on this thread's executor is returned. */
     private List<FunctionRun> once() {
-        AttemptEnd end = ended();
-        return end == null
-                ? List.of()
-                : provider.relay().ending(provider.owner().callbacks(), () -> finish(end));
+        AttemptEnd end = invoke();
+        if (end == null) {
+            return List.of();
+        }
+        List<FunctionRun> ready = new ArrayList<>(2);
+        Gatherer<Successors> gatherer = provider.successors();
+        gatherer.during(
+                () -> {
+                    Objects.requireNonNull(gatherer.current())
+                            .collect(provider.owner().callbacks(), ready);
+                    finish(end);
+                });
+        return ready;
+    }
+
+    /**
+     * The runs that become ready while a thread finishes a function of the same executor. That
+     * thread continues with one of them, which is faster than waking another thread, especially on
+     * a busy machine.
+     */
+    static final class Successors {
+        private @Nullable Executor executor;
+        private List<FunctionRun> runs = List.of();
+
+        /** Starts collecting, unless an outer run on this thread already does. */
+        private void collect(Executor current, List<FunctionRun> into) {
+            if (executor == null) {
+                executor = current;
+                runs = into;
+            }
+        }
+
+        /** Takes a run; returns false if it belongs to another executor. */
+        boolean take(Executor target, FunctionRun run) {
+            return executor == target && runs.add(run);
+        }
     }
 
     /** How the call ended; null if that will be known later. */
-    private @Nullable AttemptEnd ended() {
+    private @Nullable AttemptEnd invoke() {
         if (call.isOver()) {
             return new AttemptEnd.Lost("the call was over before it ran", false);
         }

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionHandler;
+import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
@@ -14,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
  * <p><b>Threads.</b> Safe for use by any number of threads; the function runs on the executor of
  * the client that registered it.
  */
-public final class LocalProvider implements Provider {
+final class LocalProvider implements Provider {
 
     static final AttemptEnd UNREGISTERED =
             new AttemptEnd.Lost("the provider was taken back", false);
@@ -29,16 +30,16 @@ public final class LocalProvider implements Provider {
     private final IdempotencyWindow window;
     private final FunctionFailureLog failures;
     private final ProviderHealth health;
-    private final Relay relay;
+    private final Gatherer<FunctionRun.Successors> successors;
     private volatile boolean closed;
 
-    public LocalProvider(
-            String id,
+    LocalProvider(
             FunctionOffer offer,
             ClientContext owner,
             FunctionHandler handler,
-            RpcHost host) {
-        this.id = id;
+            RpcHost host,
+            Gatherer<FunctionRun.Successors> successors) {
+        this.id = "fn-" + host.ulids().next();
         this.offer = offer;
         this.owner = owner;
         this.handler = handler;
@@ -52,7 +53,7 @@ public final class LocalProvider implements Provider {
                 new IdempotencyWindow(
                         clock, settings.keyWindow(), settings.keyTime(), host.idempotencyMemory());
         this.health = new ProviderHealth(clock);
-        this.relay = host.relay();
+        this.successors = successors;
         this.failures = new FunctionFailureLog(offer.name(), clock);
     }
 
@@ -133,7 +134,8 @@ public final class LocalProvider implements Provider {
     void submit(FunctionRun run) {
         FunctionRun next = run;
         while (next != null) {
-            if (relay.take(owner.callbacks(), next)) {
+            FunctionRun.Successors gathering = successors.current();
+            if (gathering != null && gathering.take(owner.callbacks(), next)) {
                 return;
             }
             try {
@@ -196,16 +198,11 @@ public final class LocalProvider implements Provider {
         return clock;
     }
 
-    Relay relay() {
-        return relay;
+    Gatherer<FunctionRun.Successors> successors() {
+        return successors;
     }
 
     FunctionFailureLog failures() {
         return failures;
-    }
-
-    @Override
-    public long refused() {
-        return bulkhead.refused();
     }
 }

@@ -35,9 +35,6 @@ public interface Provider extends Interest {
      */
     void invoke(Attempt call);
 
-    /** How many calls found it full. */
-    long refused();
-
     /** Forgets what it need not remember any more. */
     void sweep();
 

@@ -2,8 +2,12 @@ package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
+import io.mpreg.concurrent.Gatherer;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.name.Version;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Every provider that is known, each filed in the router under its function's name.
@@ -24,12 +27,21 @@ public final class Providers {
 
     private final Router router;
     private final Map<String, Provider> byId = new ConcurrentHashMap<>();
-    private final AtomicLong gone = new AtomicLong();
+    private final Gatherer<FunctionRun.Successors> successors =
+            new Gatherer<>(FunctionRun.Successors::new, gathered -> {});
     private final Map<String, Pairing> idsByName = new HashMap<>();
     private final Map<String, Pairing> namesById = new HashMap<>();
 
     public Providers(Router router) {
         this.router = router;
+    }
+
+    /**
+     * Creates a provider that runs a handler on its owner's executor; {@link #add} registers it.
+     */
+    public Provider createLocal(
+            FunctionOffer offer, ClientContext owner, FunctionHandler handler, RpcHost host) {
+        return new LocalProvider(offer, owner, handler, host, successors);
     }
 
     /**
@@ -81,7 +93,7 @@ public final class Providers {
             if (!byId.remove(provider.id(), provider)) {
                 return false;
             }
-            gone.addAndGet(provider.refused());
+
             unpair(idsByName, offer.name());
             unpair(namesById, offer.functionId());
             return true;
@@ -93,15 +105,6 @@ public final class Providers {
         if (pairing != null && --pairing.count <= 0) {
             pairs.remove(key);
         }
-    }
-
-    /** How many invocations found their provider in this node full. */
-    public long refused() {
-        long refused = gone.get();
-        for (Provider provider : byId.values()) {
-            refused += provider.refused();
-        }
-        return refused;
     }
 
     /** Lets all providers forget what they need not remember any more. */

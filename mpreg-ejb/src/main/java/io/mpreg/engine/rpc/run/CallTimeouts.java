@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. Actions run on the timer's thread and
  * must be short.
  */
-public final class CallTimeouts {
+final class CallTimeouts {
 
     /** So many lengths have lines; others get timers of their own. */
     private static final int MAX_LISTS = 64;
@@ -26,7 +26,7 @@ public final class CallTimeouts {
     private final Clock clock;
     private final Map<Duration, TimeoutList> lists = new ConcurrentHashMap<>();
 
-    public CallTimeouts(Timers timers, Clock clock) {
+    CallTimeouts(Timers timers, Clock clock) {
         this.timers = timers;
         this.clock = clock;
     }

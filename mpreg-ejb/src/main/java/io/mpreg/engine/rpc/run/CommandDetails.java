@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class CommandDetails {
+final class CommandDetails {
 
     private static final int SLOTS = 256;
 
@@ -27,10 +27,10 @@ public final class CommandDetails {
             Map<String, String> details) {
 
         boolean is(CommandRun run, String node, String status) {
-            return attempt == run.attempt
+            return attempt == run.attempts()
                     && this.status.equals(status)
-                    && function.equals(run.plan.requirements().function())
-                    && command.equals(run.plan.name())
+                    && function.equals(run.plan().requirements().function())
+                    && command.equals(run.plan().name())
                     && this.node.equals(node);
         }
     }
@@ -42,23 +42,23 @@ public final class CommandDetails {
      */
     Map<String, String> of(CommandRun run, String status) {
         String node = run.node();
-        String function = run.plan.requirements().function();
-        int hash = function.hashCode() * 31 + run.plan.name().hashCode();
+        String function = run.plan().requirements().function();
+        int hash = function.hashCode() * 31 + run.plan().name().hashCode();
         int place = (hash ^ hash >>> 16) + status.length() & SLOTS - 1;
         Entry known = cache[place];
         if (known != null && known.is(run, node, status)) {
             return known.details();
         }
         Map<String, String> details = new LinkedHashMap<>();
-        details.put("command", run.plan.name());
+        details.put("command", run.plan().name());
         details.put("function", function);
         details.put("node", node);
-        details.put("attempt", Integer.toString(run.attempt));
+        details.put("attempt", Integer.toString(run.attempts()));
         if (!status.isEmpty()) {
             details.put("status", status);
         }
         Map<String, String> made = Collections.unmodifiableMap(details);
-        cache[place] = new Entry(run.plan.name(), function, node, run.attempt, status, made);
+        cache[place] = new Entry(run.plan().name(), function, node, run.attempts(), status, made);
         return made;
     }
 }

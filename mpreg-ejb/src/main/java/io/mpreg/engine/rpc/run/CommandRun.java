@@ -1,70 +1,365 @@
 package io.mpreg.engine.rpc.run;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
-import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandProgress;
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.route.Lane;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
-import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.provider.Attempt;
+import io.mpreg.engine.rpc.provider.AttemptEnd;
+import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command while its request runs. Touched by one thread at a time, whoever drains the request's
- * mailbox.
+ * The state machine of one command, in a single call or a graph. It selects a provider, invokes it,
+ * fails over where that is safe, and ends exactly once.
+ *
+ * <pre>
+ * state    event                                  next     effect or outcome
+ * WAITING  start, a provider fits                 RUNNING  first attempt
+ * WAITING  start, no provider fits                ENDED    failed (MPREG-1001)
+ * WAITING  a dependency or a reference fails      ENDED    skipped, failed or timed out
+ * RUNNING  progress                               RUNNING  progress event
+ * RUNNING  attempt returned, or result is cached  ENDED    succeeded
+ * RUNNING  attempt raised                         ENDED    failed
+ * RUNNING  attempt refused or lost, fail-over     RUNNING  next attempt
+ * RUNNING  attempt refused or lost, no fail-over  ENDED    failed (MPREG-1429, MPREG-1006)
+ * either   timeout, cancellation, abort           ENDED    the attempt is cancelled
+ * ENDED    any                                    ENDED    none
+ * </pre>
+ *
+ * <p><b>Threads.</b> In a graph, every event except progress runs on the request's serial executor.
+ * A single call has no such executor: its attempts follow each other, and they race with the
+ * timeout and cancellation. The thread that sets {@code ENDED} decides the outcome.
  */
-final class CommandRun {
+final class CommandRun implements Attempt.Listener {
 
     private static final double NANOS_PER_MILLI = 1e6;
+    private static final AtomicReferenceFieldUpdater<CommandRun, State> STATE =
+            AtomicReferenceFieldUpdater.newUpdater(CommandRun.class, State.class, "state");
 
-    final CommandPlan plan;
-    int missing;
-    int attempt;
-    boolean started;
-    long startedAt;
-    long endedAt;
-    long deadline;
-    @Nullable CallArguments arguments;
-    @Nullable Attempt call;
-    ResultCache.@Nullable Place place;
-    @Nullable FunctionMeter meter;
-    @Nullable Provider provider;
-    @Nullable CommandEnd outcome;
-    @Nullable CommandEnd lastFailure;
-    @Nullable LazyJson value;
-    Timers.@Nullable Timer timer;
-    final List<Provider> tried = new ArrayList<>(1);
-
-    /** Read by the heartbeat, written by functions: the latest progress. */
-    volatile @Nullable Stage stage;
-
-    CommandRun(CommandPlan step) {
-        this.plan = step;
-        this.missing = step.dependencies().size() + step.events().size();
+    private enum State {
+        WAITING,
+        RUNNING,
+        ENDED
     }
 
-    /** How far the function says it is. */
-    record Stage(double percent, String step, long nanos) {}
+    private record Progress(double percent, String step, long nanos) {}
 
-    boolean settled() {
-        return outcome != null;
+    private final OpenRequest owner;
+    private final RequestServices services;
+    private final CommandPlan plan;
+    private final @Nullable SerialExecutor<Runnable> serial;
+    private final List<Provider> tried = new ArrayList<>(1);
+
+    private volatile State state = State.WAITING;
+    private volatile @Nullable Attempt attempt;
+    private volatile Timers.@Nullable Timer timer;
+    private volatile @Nullable Progress progress;
+
+    private boolean started;
+    private long startedAt;
+    private long endedAt;
+    private @Nullable Provider provider;
+    private @Nullable FunctionMeter meter;
+    private ResultCache.@Nullable Place reservation;
+    private @Nullable CommandEnd outcome;
+
+    /**
+     * Creates a waiting command.
+     *
+     * @param serial the serial executor of its graph; null for a single call
+     */
+    CommandRun(OpenRequest owner, CommandPlan plan, @Nullable SerialExecutor<Runnable> serial) {
+        this.owner = owner;
+        this.services = owner.services;
+        this.plan = plan;
+        this.serial = serial;
     }
 
-    /** Gives up the place of its result, if it has one and nothing was put there. */
-    void leavePlace() {
-        ResultCache.Place reserved = place;
-        if (reserved != null) {
-            reserved.close();
+    /** Starts the timeout and makes the first attempt. */
+    void start(CallArguments arguments, long now) {
+        RequestIdentity identity = owner.identity;
+        long deadline = scheduleTimeout(now);
+        tryNextProvider(
+                new Invocation(
+                        identity.requestId(),
+                        plan.name(),
+                        plan.requirements().function(),
+                        identity.correlationId(),
+                        identity.principal(),
+                        identity.chosen(),
+                        arguments.args(),
+                        arguments.kwargs(),
+                        owner.request.priority(),
+                        deadline),
+                null);
+        if (isEnded()) {
+            // A cancellation may have come before the timer existed.
+            release();
         }
+    }
+
+    private void tryNextProvider(Invocation invocation, @Nullable CommandEnd lastFailure) {
+        Optional<Provider> next =
+                attempts() < services.settings().maxAttempts()
+                        ? services.selector().choose(plan.requirements(), tried)
+                        : Optional.empty();
+        if (next.isPresent()) {
+            invoke(next.get(), invocation);
+        } else if (lastFailure != null) {
+            end(lastFailure);
+        } else {
+            end(
+                    new CommandEnd.Failed(
+                            ErrorCode.UNKNOWN_FUNCTION,
+                            services.selector().noProviderMessage(plan.requirements())));
+        }
+    }
+
+    private void invoke(Provider next, Invocation invocation) {
+        tried.add(next);
+        provider = next;
+        if (attempts() == 1 && !enterRunning()) {
+            return;
+        }
+        owner.attemptStarted(this, next);
+        owner.events.commandStarted(this);
+        if (owner.request.cacheable() && endFromCache(next, invocation)) {
+            return;
+        }
+        Attempt fresh = new Attempt(invocation, this);
+        attempt = fresh;
+        if (!isEnded()) {
+            next.invoke(fresh);
+        }
+    }
+
+    /** Moves from WAITING to RUNNING; returns false if the command has ended meanwhile. */
+    private boolean enterRunning() {
+        startedAt = services.clock().nanos();
+        meter = services.meters().started(plan.requirements().function());
+        if (!STATE.compareAndSet(this, State.WAITING, State.RUNNING)) {
+            meter.undoStart();
+            return false;
+        }
+        started = true;
+        return true;
+    }
+
+    @Override
+    public void attemptEnded(Invocation invocation, AttemptEnd end) {
+        if (serial != null) {
+            serial.offerHere(() -> endOrFailOver(invocation, end));
+            return;
+        }
+        try {
+            endOrFailOver(invocation, end);
+        } catch (RuntimeException e) {
+            owner.abort(e);
+        }
+    }
+
+    private void endOrFailOver(Invocation invocation, AttemptEnd end) {
+        if (isEnded()) {
+            return;
+        }
+        Provider last = Objects.requireNonNull(provider);
+        if (reservation != null && end instanceof AttemptEnd.Returned returned) {
+            reservation.keep(returned.value());
+        }
+        if (end instanceof AttemptEnd.Lost) {
+            last.health().failed();
+        } else {
+            last.health().answered();
+        }
+        if (end.allowsFailOver(last.offer().spec().idempotent())) {
+            tryNextProvider(invocation, end.outcome());
+        } else {
+            end(end.outcome());
+        }
+    }
+
+    /** Ends the command with an outcome and notifies its request, unless it has ended already. */
+    void end(CommandEnd end) {
+        State before = STATE.getAndSet(this, State.ENDED);
+        if (before == State.ENDED) {
+            return;
+        }
+        started = before == State.RUNNING;
+        endedAt = services.clock().nanos();
+        outcome = end;
+        release();
+        if (started) {
+            long ran = endedAt - startedAt;
+            Objects.requireNonNull(meter).ended(end.succeeded(), ran, startedAt - owner.acceptedAt);
+            services.host().router().measured(Lane.RPC, ran / NANOS_PER_MILLI);
+        }
+        if (owner.request.progress()) {
+            services.recent().ended(progress(endedAt));
+        }
+        owner.events.commandEnded(this, end);
+        owner.commandEnded(this, end);
+    }
+
+    /** Ends the command without an outcome, after an internal error of its request. */
+    void abort() {
+        if (STATE.getAndSet(this, State.ENDED) == State.RUNNING) {
+            Objects.requireNonNull(meter).ended(false, 0, 0);
+        }
+        release();
+    }
+
+    private void release() {
+        Timers.Timer scheduled = timer;
+        if (scheduled != null) {
+            scheduled.cancel();
+        }
+        Attempt current = attempt;
+        if (current != null) {
+            current.cancel();
+        }
+        releaseReservation();
+    }
+
+    // ---- timeouts
+
+    /**
+     * Schedules the earlier of the command's and the request's timeout, and returns that deadline.
+     * A graph has its own timer for the request's timeout.
+     */
+    private long scheduleTimeout(long now) {
+        long requestDeadline = owner.acceptedAt + owner.timeout.toNanos();
+        Duration own =
+                RpcSettings.bounded(
+                        plan.command().timeout().orElse(services.settings().commandTimeout()));
+        if (own.toNanos() < requestDeadline - now) {
+            timer = services.timeouts().schedule(own, () -> owner.post(() -> timedOut(own)));
+            return now + own.toNanos();
+        }
+        if (serial == null) {
+            timer =
+                    services.timeouts()
+                            .schedule(owner.timeout, () -> owner.post(this::requestTimedOut));
+        }
+        return requestDeadline;
+    }
+
+    private void timedOut(Duration own) {
+        if (state == State.RUNNING) {
+            Objects.requireNonNull(provider).health().failed();
+        }
+        end(new CommandEnd.TimedOut("command '" + plan.name() + "' did not end within " + own));
+    }
+
+    void requestTimedOut() {
+        end(
+                new CommandEnd.TimedOut(
+                        "the request's timeout of "
+                                + owner.timeout
+                                + " expired "
+                                + (isRunning()
+                                        ? "while the command ran"
+                                        : "before the command could start")));
+    }
+
+    // ---- cached results
+
+    /**
+     * Ends the command with a cached result, or else reserves the cache entry and returns false.
+     */
+    private boolean endFromCache(Provider next, Invocation invocation) {
+        Optional<Cacheability> rules = next.offer().spec().cacheable();
+        if (rules.isEmpty() || reservation != null) {
+            return false;
+        }
+        ResultCache cache = services.resultCache().get();
+        ResultCache.Key key = next.offer().cacheKey(invocation);
+        Optional<Payload> cached = cache.find(key);
+        if (cached.isEmpty()) {
+            reservation = cache.reserve(key, rules.get()).orElse(null);
+            return false;
+        }
+        end(new CommandEnd.Succeeded(cached.get()));
+        return true;
+    }
+
+    private void releaseReservation() {
+        if (reservation != null) {
+            reservation.close();
+            reservation = null;
+        }
+    }
+
+    // ---- progress
+
+    /** Runs on the function's thread, so that its steps are published in order. */
+    @Override
+    public void progressed(double percent, String step) {
+        progress = new Progress(percent, step, services.clock().nanos());
+        owner.events.commandProgressed(this, percent, step);
+    }
+
+    /** Repeats the latest progress if the running function has reported none since a given time. */
+    void heartbeat(long silentSince) {
+        Progress latest = progress;
+        if (isRunning() && (latest == null || latest.nanos() <= silentSince)) {
+            owner.events.publishProgress(
+                    this,
+                    latest == null ? 0 : latest.percent(),
+                    latest == null ? "" : latest.step());
+        }
+    }
+
+    // ---- queries
+
+    CommandPlan plan() {
+        return plan;
+    }
+
+    boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
+    boolean isEnded() {
+        return state == State.ENDED;
+    }
+
+    /** Returns whether the command has ever been in the state RUNNING. */
+    boolean started() {
+        return started;
+    }
+
+    int attempts() {
+        return tried.size();
+    }
+
+    long startedAt() {
+        return startedAt;
+    }
+
+    long endedAt() {
+        return endedAt;
+    }
+
+    @Nullable CommandEnd outcome() {
+        return outcome;
     }
 
     /** The node that runs it, or ran it last; empty if none did. */
@@ -74,11 +369,11 @@ final class CommandRun {
     }
 
     /** How far it is, for people. Read by any thread: some of it may be late. */
-    CommandProgress progress(String requestId, long now) {
-        Stage latest = stage;
+    CommandProgress progress(long now) {
+        Progress latest = progress;
         CommandEnd ended = outcome;
         return new CommandProgress(
-                requestId,
+                owner.identity.requestId(),
                 plan.name(),
                 plan.requirements().function(),
                 node(),
@@ -89,18 +384,18 @@ final class CommandRun {
     }
 
     /** What the caller gets to see. */
-    CommandOutcome report(long acceptedAt, ValueCodec codec) {
+    CommandOutcome report() {
         CommandEnd ended = Objects.requireNonNull(outcome);
         long start = started ? startedAt : endedAt;
         return new CommandOutcome(
                 ended.status(),
-                ended.value().map(payload -> new Value(payload, codec)),
+                ended.value().map(payload -> new Value(payload, owner.caller.codec())),
                 ended.error(),
                 ended.skippedBecause(),
                 plan.level(),
                 node(),
-                attempt,
+                attempts(),
                 started ? (endedAt - startedAt) / NANOS_PER_MILLI : 0,
-                (start - acceptedAt) / NANOS_PER_MILLI);
+                (start - owner.acceptedAt) / NANOS_PER_MILLI);
     }
 }

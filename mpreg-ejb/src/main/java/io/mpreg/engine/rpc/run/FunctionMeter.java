@@ -26,6 +26,11 @@ final class FunctionMeter {
         inFlight.incrementAndGet();
     }
 
+    /** Reverts {@link #started} for a call that was cancelled before its first attempt. */
+    void undoStart() {
+        inFlight.decrementAndGet();
+    }
+
     void ended(boolean success, long ran, long waited) {
         inFlight.decrementAndGet();
         calls.increment();

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class FunctionMeters {
+final class FunctionMeters {
 
     /** Under which name the calls are counted for which there is no meter left. */
     static final String OTHERS = "(others)";

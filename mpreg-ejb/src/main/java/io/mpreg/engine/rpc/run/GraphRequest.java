@@ -3,12 +3,12 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.rpc.CommandProgress;
+import io.mpreg.api.Value;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.route.Lane;
 import io.mpreg.engine.rpc.await.EventWaits;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -17,55 +17,42 @@ import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.Template;
-import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.Provider;
-import io.mpreg.engine.rpc.spi.RpcSettings;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request while it runs: starts each command the moment everything it needs is there.
+ * A request with a dependency graph. It starts each command as soon as the command's dependencies
+ * are resolved.
  *
- * <p><b>Threads.</b> {@link #begin}, {@link #cancel} and {@link #result} are safe for use by any
- * number of threads. Everything else happens in the mailbox, one thing after the other, and never
- * runs a function or waits.
+ * <p><b>Threads.</b> All state changes are tasks of a serial executor, and no task blocks. After
+ * each task, {@link #proceed} starts the commands that have become ready.
  */
-final class GraphRequest implements OpenRequest {
+final class GraphRequest extends OpenRequest implements EventWaits.Listener {
 
-    private static final double NANOS_PER_MS = 1e6;
-
-    private static final Logger LOG = System.getLogger(GraphRequest.class.getName());
-
-    private final RequestServices services;
-    private final ClientContext caller;
-    private final RequestIdentity identity;
-    private final RpcRequest request;
     private final Graph graph;
-    private final Consumer<OpenRequest> onEnd;
-    private final Mailbox mailbox;
-    private final CompletableFuture<RpcResult> result = new CompletableFuture<>();
-    private final long acceptedAt;
-    private final long deadline;
-    private final CommandRun[] runs;
-    private final @Nullable LazyJson[] eventValues;
+    private final SerialExecutor<Runnable> serial;
     private final LevelLog levels;
-    private final Alarms alarms;
-    private final RequestEvents events;
-    private final Attempts attempts;
-    private final RequestMemory holding;
+    private final RequestMemory memory;
     private final ArrayDeque<CommandRun> ready = new ArrayDeque<>();
-    private int unsettled;
+    private final @Nullable LazyJson[] eventValues;
+
+    // Indexed by command.
+    private final CommandRun[] runs;
+    private final int[] unresolved;
+    private final @Nullable LazyJson[] values;
+
+    private @Nullable EventWaits waits;
+    private Timers.@Nullable Timer requestTimer;
+    private Timers.@Nullable Timer heartbeatTimer;
+    private int remaining;
     private int running;
     private int maxParallel;
     private boolean stopping;
@@ -74,365 +61,285 @@ final class GraphRequest implements OpenRequest {
     GraphRequest(
             RequestServices services,
             ClientContext caller,
-            RequestIdentity identity,
             RpcRequest request,
             Graph graph,
             Consumer<OpenRequest> onEnd) {
-        this.services = services;
-        this.caller = caller;
-        this.identity = identity;
-        this.request = request;
+        super(services, caller, request, onEnd);
         this.graph = graph;
-        this.onEnd = onEnd;
-        this.acceptedAt = services.clock().nanos();
-        this.deadline = acceptedAt + timeout().toNanos();
-        this.mailbox = new Mailbox(services.host().platform().workers(), this::broke);
-        this.runs = graph.commands().stream().map(CommandRun::new).toArray(CommandRun[]::new);
+        // The graph bounds the number of tasks, and none of them may be dropped.
+        this.serial =
+                new SerialExecutor<>(
+                        services.host().platform().workers(),
+                        Integer.MAX_VALUE,
+                        Integer.MAX_VALUE,
+                        new TaskHandler());
+        this.remaining = graph.commands().size();
+        this.runs = new CommandRun[remaining];
+        this.unresolved = new int[remaining];
+        this.values = new LazyJson[remaining];
         this.eventValues = new LazyJson[graph.events().size()];
+        for (CommandPlan plan : graph.commands()) {
+            runs[plan.index()] = new CommandRun(this, plan, serial);
+            unresolved[plan.index()] = plan.dependencies().size() + plan.events().size();
+        }
         this.levels = new LevelLog(graph, runs, caller.codec(), acceptedAt, request.intermediate());
-        this.alarms = new Alarms(services.host().platform().timers(), mailbox);
-        this.events = RequestEvents.of(services, identity, request.progress());
-        this.attempts =
-                new Attempts(services, identity, mailbox, levels, events, request, new Commands());
-        this.holding = new RequestMemory(services.host().requestMemory());
-        this.unsettled = runs.length;
+        this.memory = new RequestMemory(services.host().requestMemory());
     }
 
-    @Override
-    public RequestIdentity identity() {
-        return identity;
-    }
-
-    @Override
-    public CompletableFuture<RpcResult> result() {
-        return result;
-    }
-
-    private Duration timeout() {
-        return RpcSettings.bounded(request.timeout().orElse(services.settings().requestTimeout()));
-    }
-
-    @Override
-    public void begin() {
-        holding.reserve(graph.weight(), services.host().memory());
-        EventWaits waits;
-        try {
-            waits = services.waits().reserve(graph.events(), new Events());
-        } catch (RuntimeException e) {
-            holding.close();
-            throw e;
-        }
-        mailbox.post(() -> open(waits));
-    }
-
-    private void open(EventWaits waits) {
-        if (finished) {
-            waits.close();
-            return;
-        }
-        alarms.request(timeout(), this::timeUp);
-        alarms.waits(waits);
-        waits.open();
-        events.requestStarted(runs.length);
-        if (request.progress() && runs.length > 0) {
-            alarms.heartbeat(services.settings().progressInterval(), this::heartbeat);
-        }
-        for (CommandRun run : runs) {
-            if (run.missing == 0) {
-                ready.add(run);
+    private final class TaskHandler implements SerialExecutor.Handler<Runnable> {
+        @Override
+        public void run(Runnable task) {
+            try {
+                task.run();
+                proceed();
+            } catch (RuntimeException e) {
+                abort(e);
             }
         }
-        proceed();
-    }
-
-    /** Brings what becomes of awaited events into the mailbox. */
-    private final class Events implements EventWaits.Listener {
-        @Override
-        public void arrived(EventPlan event, Payload value) {
-            mailbox.postLater(() -> eventArrived(event, value));
-        }
-
-        @Override
-        public void failed(EventPlan event, CommandEnd outcome) {
-            mailbox.postLater(() -> eventFailed(event, outcome));
-        }
     }
 
     @Override
-    public void cancel(String reason) {
-        mailbox.post(() -> stop(run -> new CommandEnd.Cancelled(reason)));
+    void post(Runnable task) {
+        serial.offer(task);
+    }
+
+    @Override
+    List<CommandRun> commands() {
+        return List.of(runs);
+    }
+
+    @Override
+    void begin() {
+        memory.reserve(graph.weight(), services.host().memory());
+        EventWaits reserved;
+        try {
+            reserved =
+                    graph.events().isEmpty()
+                            ? null
+                            : services.waits().reserve(graph.events(), this);
+        } catch (RuntimeException e) {
+            memory.close();
+            throw e;
+        }
+        serial.offerHere(() -> open(reserved));
+    }
+
+    private void open(@Nullable EventWaits reserved) {
+        waits = reserved;
+        if (finished) {
+            release();
+            return;
+        }
+        requestTimer = schedule(timeout, () -> stop(CommandRun::requestTimedOut));
+        if (reserved != null) {
+            reserved.open();
+        }
+        events.requestStarted(runs.length);
+        if (request.progress()) {
+            heartbeatTimer = schedule(services.settings().progressInterval(), this::heartbeat);
+        }
+        for (int i = 0; i < runs.length; i++) {
+            if (unresolved[i] == 0) {
+                ready.add(runs[i]);
+            }
+        }
     }
 
     private void proceed() {
         while (running < services.settings().maxParallel() && !ready.isEmpty()) {
-            CommandRun run = ready.poll();
-            if (!run.settled()) {
+            CommandRun run = ready.remove();
+            if (!run.isEnded()) {
                 start(run);
             }
         }
-        if (unsettled == 0 && !finished) {
+        if (remaining == 0 && !finished) {
             finish();
         }
     }
 
     private void start(CommandRun run) {
         long now = services.clock().nanos();
+        CommandPlan plan = run.plan();
+        CallArguments arguments;
         try {
-            run.arguments =
-                    CallArguments.of(run.plan, name -> resolved(run.plan, name), caller.gate());
+            arguments = CallArguments.of(plan, name -> value(plan, name), caller.gate());
         } catch (Template.Unresolvable e) {
-            settle(
-                    run,
+            run.end(
                     new CommandEnd.Failed(
                             ErrorCode.UNRESOLVABLE_REFERENCE,
-                            "command '" + run.plan.name() + "': " + e.getMessage()));
+                            "command '" + plan.name() + "': " + e.getMessage()));
             return;
         } catch (MpregException e) {
-            settle(run, new CommandEnd.Failed(e.code(), String.valueOf(e.getMessage())));
+            run.end(new CommandEnd.Failed(e.code(), String.valueOf(e.getMessage())));
             return;
         }
-        run.deadline = deadline;
-        Duration own =
-                RpcSettings.bounded(
-                        run.plan.command().timeout().orElse(services.settings().commandTimeout()));
-        if (own.toNanos() < deadline - now) {
-            run.deadline = now + own.toNanos();
-            run.timer = alarms.command(own, () -> commandTimeUp(run, own));
-        }
-        attempts.next(run);
+        run.start(arguments, now);
     }
 
-    private LazyJson resolved(CommandPlan step, String name) {
-        int event = graph.event(step, name);
+    /** Returns the value of the command or event that a reference names. */
+    private LazyJson value(CommandPlan plan, String name) {
         Integer command = graph.indexes().get(name);
-        LazyJson value = event >= 0 ? eventValues[event] : runs[command].value;
+        LazyJson value = command != null ? values[command] : eventValues[graph.event(plan, name)];
         if (value == null) {
-            throw new IllegalStateException(step.name() + " started before " + name);
+            throw new IllegalStateException(plan.name() + " started before " + name);
         }
         return value;
     }
 
-    /** Hears what becomes of attempts. */
-    private final class Commands implements Attempts.Listener {
-        @Override
-        public void started(CommandRun run) {
+    @Override
+    void attemptStarted(CommandRun run, Provider provider) {
+        if (run.attempts() == 1) {
             running++;
             maxParallel = Math.max(maxParallel, running);
             if (levels.started(run)) {
-                events.levelStarted(run.plan.level());
+                events.levelStarted(run.plan().level());
             }
         }
-
-        @Override
-        public void over(CommandRun run, CommandEnd outcome) {
-            settle(run, outcome);
-        }
-
-        @Override
-        public void proceed() {
-            GraphRequest.this.proceed();
+        if (!provider.cluster().equals(services.host().node().cluster())) {
+            levels.crossedCluster();
         }
     }
 
-    private void commandTimeUp(CommandRun run, Duration own) {
-        if (!run.settled()) {
-            Provider provider = run.provider;
-            if (provider != null) {
-                provider.health().failed();
+    @Override
+    void commandEnded(CommandRun run, CommandEnd outcome) {
+        remaining--;
+        if (run.started()) {
+            running--;
+        }
+        for (int level = levels.ended(run); level < levels.reported(); level++) {
+            events.levelCompleted(level, levels.result(level));
+        }
+        CommandPlan plan = run.plan();
+        if (outcome instanceof CommandEnd.Succeeded success) {
+            values[plan.index()] = retain(success.payload());
+            for (int index : plan.dependants()) {
+                resolve(plan.name(), runs[index]);
             }
-            settle(
-                    run,
-                    new CommandEnd.TimedOut(
-                            "command '" + run.plan.name() + "' did not end within " + own));
-            proceed();
+        } else if (!stopping && outcome.skippedBecause().isEmpty()) {
+            skipDependants(plan);
         }
     }
 
-    private void timeUp() {
-        Duration time = timeout();
-        stop(
-                run ->
-                        new CommandEnd.TimedOut(
-                                "the request's time of "
-                                        + time
-                                        + " was over "
-                                        + (run.started
-                                                ? "while the command ran"
-                                                : "before the command could start")));
+    /** Skips all transitive dependants, depth first. Recursion would overflow on a long chain. */
+    private void skipDependants(CommandPlan failed) {
+        CommandEnd skipped = new CommandEnd.Skipped(failed.name());
+        ArrayDeque<Integer> pending = new ArrayDeque<>(failed.dependants());
+        while (!pending.isEmpty()) {
+            CommandRun run = runs[pending.pop()];
+            if (!run.isEnded()) {
+                run.end(skipped);
+                List<Integer> dependants = run.plan().dependants();
+                for (int i = dependants.size() - 1; i >= 0; i--) {
+                    pending.push(dependants.get(i));
+                }
+            }
+        }
     }
 
-    private void stop(Function<CommandRun, CommandEnd> why) {
-        if (finished) {
-            return;
-        }
-        stopping = true;
+    @Override
+    public void arrived(EventPlan event, Payload value) {
+        post(
+                () -> {
+                    if (!finished) {
+                        eventValues[event.index()] = retain(value);
+                        forEachWaiting(event, run -> resolve(event.name(), run));
+                    }
+                });
+    }
+
+    @Override
+    public void failed(EventPlan event, CommandEnd outcome) {
+        post(() -> forEachWaiting(event, run -> run.end(outcome)));
+    }
+
+    private void forEachWaiting(EventPlan event, Consumer<CommandRun> action) {
         for (CommandRun run : runs) {
-            if (!run.settled()) {
-                settle(run, why.apply(run));
+            if (run.plan().events().contains(event.index())) {
+                action.accept(run);
             }
         }
-        proceed();
     }
 
-    private void eventArrived(EventPlan event, Payload value) {
-        if (finished || eventValues[event.index()] != null) {
-            return;
-        }
-        eventValues[event.index()] = new LazyJson(value);
-        holding.add(value.weight());
-        for (CommandRun run : runs) {
-            if (run.plan.events().contains(event.index())) {
-                events.resolved(event.name(), run);
-                release(run);
-            }
-        }
-        proceed();
+    private LazyJson retain(Payload value) {
+        memory.add(value.weight());
+        return new LazyJson(value);
     }
 
-    private void eventFailed(EventPlan event, CommandEnd outcome) {
-        for (CommandRun run : runs) {
-            if (!run.settled() && run.plan.events().contains(event.index())) {
-                settle(run, outcome);
-            }
-        }
-        proceed();
-    }
-
-    private void release(CommandRun run) {
-        if (--run.missing == 0 && !run.settled()) {
+    private void resolve(String dependency, CommandRun run) {
+        events.resolved(dependency, run);
+        if (--unresolved[run.plan().index()] == 0) {
             ready.add(run);
         }
     }
 
-    private void settle(CommandRun run, CommandEnd outcome) {
-        run.outcome = outcome;
-        run.endedAt = services.clock().nanos();
-        unsettled--;
-        alarms.stop(run);
-        Attempt call = run.call;
-        if (call != null) {
-            call.cancel();
-        }
-        run.leavePlace();
-        FunctionMeter meter = run.meter;
-        if (meter != null) {
-            running--;
-            meter.ended(
-                    outcome.succeeded(), run.endedAt - run.startedAt, run.startedAt - acceptedAt);
-            services.host()
-                    .router()
-                    .measured(Lane.RPC, (run.endedAt - run.startedAt) / NANOS_PER_MS);
-        }
-        if (request.progress()) {
-            services.recent().ended(run.progress(identity.requestId(), run.endedAt));
-        }
-        events.commandEnded(run);
-        for (int level = levels.ended(run); level < levels.reported(); level++) {
-            events.levelCompleted(level, levels.result(level));
-        }
-        if (outcome.succeeded()) {
-            Payload value = outcome.value().orElseThrow();
-            run.value = new LazyJson(value);
-            holding.add(value.weight());
-            for (int index : run.plan.dependants()) {
-                events.resolved(run.plan.name(), runs[index]);
-                release(runs[index]);
-            }
-        } else if (!stopping) {
-            skipDependants(run);
-        }
+    @Override
+    public void cancel(String reason) {
+        serial.offerHere(() -> stop(run -> run.end(new CommandEnd.Cancelled(reason))));
     }
 
-    private void skipDependants(CommandRun run) {
-        CommandEnd outcome = Objects.requireNonNull(run.outcome);
-        String because = outcome.skippedBecause().orElse(run.plan.name());
-        for (int index : run.plan.dependants()) {
-            if (!runs[index].settled()) {
-                settle(runs[index], new CommandEnd.Skipped(because));
-            }
-        }
+    /** Ends every open command in the same way, instead of skipping dependants. */
+    private void stop(Consumer<CommandRun> end) {
+        stopping = true;
+        commands().forEach(end);
     }
 
     private void heartbeat() {
         if (finished) {
             return;
         }
-        long silentSince =
-                services.clock().nanos() - services.settings().progressInterval().toNanos();
+        Duration interval = services.settings().progressInterval();
+        long silentSince = services.clock().nanos() - interval.toNanos();
         for (CommandRun run : runs) {
-            CommandRun.Stage stage = run.stage;
-            if (run.started && !run.settled() && (stage == null || stage.nanos() <= silentSince)) {
-                events.publishProgress(
-                        run,
-                        stage == null ? 0 : stage.percent(),
-                        stage == null ? "" : stage.step());
-            }
+            run.heartbeat(silentSince);
         }
-        alarms.heartbeat(services.settings().progressInterval(), this::heartbeat);
+        heartbeatTimer = schedule(interval, this::heartbeat);
+    }
+
+    private Timers.Timer schedule(Duration delay, Runnable task) {
+        return services.host().platform().timers().schedule(delay, () -> post(task));
     }
 
     private void finish() {
-        finished = true;
-        alarms.close();
-        holding.close();
         long now = services.clock().nanos();
-        RpcResult composed =
-                new Report(identity, request, runs, caller.codec())
-                        .result(acceptedAt, now, levels, maxParallel);
-        onEnd.accept(this);
-        events.requestCompleted(now - acceptedAt, composed.successRate());
-        result.complete(composed);
+        Map<String, Value> results = new LinkedHashMap<>();
+        Map<String, CommandOutcome> outcomes = new LinkedHashMap<>();
+        int succeeded = 0;
+        for (CommandRun run : runs) {
+            CommandOutcome outcome = run.report();
+            outcomes.put(run.plan().name(), outcome);
+            if (outcome.value().isPresent()) {
+                succeeded++;
+                if (run.plan().dependants().isEmpty()) {
+                    results.put(run.plan().name(), outcome.value().get());
+                }
+            }
+        }
+        complete(
+                new RpcResult(
+                        identity.requestId(),
+                        identity.correlationId(),
+                        results,
+                        outcomes,
+                        runs.length == 0 ? 100 : 100.0 * succeeded / runs.length,
+                        levels.results(),
+                        request.summary()
+                                ? Optional.of(levels.summary(now, maxParallel))
+                                : Optional.empty()),
+                now);
     }
 
-    private void broke(RuntimeException e) {
+    @Override
+    void release() {
         finished = true;
-        stopping = true;
-        alarms.close();
-        holding.close();
-        for (CommandRun run : runs) {
-            Attempt call = run.call;
-            if (call != null) {
-                call.cancel();
-            }
-            run.leavePlace();
-            if (run.meter != null && !run.settled()) {
-                run.meter.ended(false, 0, 0);
-            }
+        if (requestTimer != null) {
+            requestTimer.cancel();
         }
-        onEnd.accept(this);
-        result.completeExceptionally(incident(services, identity, e));
-    }
-
-    /** Writes down that a request broke off, and says what its caller gets to know. */
-    static MpregException incident(
-            RequestServices services, RequestIdentity identity, RuntimeException e) {
-        String incident = services.host().ulids().next().toString();
-        LOG.log(
-                Level.ERROR,
-                "request " + LogText.of(identity.requestId()) + " broke off, incident " + incident,
-                LogText.of(e));
-        return MpregException.of(
-                ErrorCode.INTERNAL,
-                "the node failed; its log has the incident " + incident,
-                Map.of("incident", incident));
-    }
-
-    @Override
-    public List<CommandProgress> active(long now) {
-        List<CommandProgress> active = new ArrayList<>();
-        for (CommandRun run : runs) {
-            if (run.started && !run.settled()) {
-                active.add(run.progress(identity.requestId(), now));
-            }
+        if (heartbeatTimer != null) {
+            heartbeatTimer.cancel();
         }
-        return active;
-    }
-
-    @Override
-    public Optional<CommandProgress> progress(String command, long now) {
-        Integer index = graph.indexes().get(command);
-        return index == null || !runs[index].started && !runs[index].settled()
-                ? Optional.empty()
-                : Optional.of(runs[index].progress(identity.requestId(), now));
+        if (waits != null) {
+            waits.close();
+        }
+        memory.close();
     }
 }

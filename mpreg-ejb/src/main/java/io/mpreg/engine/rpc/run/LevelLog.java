@@ -58,12 +58,12 @@ final class LevelLog {
 
     /** Notes a start; true if it is the level's first. */
     boolean started(CommandRun run) {
-        int level = run.plan.level();
+        int level = run.plan().level();
         if (started[level]) {
             return false;
         }
         started[level] = true;
-        firstStart[level] = run.startedAt;
+        firstStart[level] = run.startedAt();
         return true;
     }
 
@@ -73,13 +73,13 @@ final class LevelLog {
      * @return how many levels were {@link #reported} before
      */
     int ended(CommandRun run) {
-        int level = run.plan.level();
-        lastEnd[level] = run.endedAt;
+        int level = run.plan().level();
+        lastEnd[level] = run.endedAt();
         open[level]--;
         int before = reported;
         while (reported < open.length && open[reported] == 0) {
             if (intermediate) {
-                report(reported, run.endedAt);
+                report(reported, run.endedAt());
             }
             reported++;
         }
@@ -103,9 +103,9 @@ final class LevelLog {
     private void report(int level, long now) {
         Map<String, Value> own = new LinkedHashMap<>();
         for (int index : graph.levels().get(level)) {
-            CommandEnd outcome = runs[index].outcome;
+            CommandEnd outcome = runs[index].outcome();
             if (outcome != null && outcome.succeeded()) {
-                own.put(runs[index].plan.name(), new Value(outcome.value().orElseThrow(), codec));
+                own.put(runs[index].plan().name(), new Value(outcome.value().orElseThrow(), codec));
             }
         }
         double elapsed = (now - acceptedAt) / NANOS_PER_MILLI;
@@ -133,7 +133,7 @@ final class LevelLog {
         }
         TreeSet<String> nodes = new TreeSet<>();
         for (CommandRun run : runs) {
-            if (run.started && !run.node().isEmpty()) {
+            if (run.started() && !run.node().isEmpty()) {
                 nodes.add(run.node());
             }
         }

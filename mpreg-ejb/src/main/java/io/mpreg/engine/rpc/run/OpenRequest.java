@@ -1,37 +1,115 @@
 package io.mpreg.engine.rpc.run;
 
-import io.mpreg.api.rpc.CommandProgress;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.provider.Provider;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
- * A request while it runs.
+ * A request from its admission to its result. Subclasses decide when commands start; {@link
+ * CommandRun} runs them.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> The public methods are thread-safe.
  */
-public interface OpenRequest {
+public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
 
-    /** By what it is known. */
-    RequestIdentity identity();
+    private static final Logger LOG = System.getLogger(OpenRequest.class.getName());
 
-    /** What the caller gets; completed by the thread that ends it. */
-    CompletableFuture<RpcResult> result();
+    final RequestServices services;
+    final ClientContext caller;
+    final RequestIdentity identity;
+    final RpcRequest request;
+    final RequestEvents events;
+    final Duration timeout;
+    final long acceptedAt;
+
+    private final Consumer<OpenRequest> onEnd;
+    private final CompletableFuture<RpcResult> result = new CompletableFuture<>();
+
+    OpenRequest(
+            RequestServices services,
+            ClientContext caller,
+            RpcRequest request,
+            Consumer<OpenRequest> onEnd) {
+        this.services = services;
+        this.caller = caller;
+        this.identity =
+                RequestIdentity.of(request, caller.caller().principal(), services.host().ulids());
+        this.request = request;
+        this.events = new RequestEvents(services, identity, request.progress());
+        this.timeout = services.settings().timeoutOf(request);
+        this.acceptedAt = services.clock().nanos();
+        this.onEnd = onEnd;
+    }
+
+    public final RequestIdentity identity() {
+        return identity;
+    }
+
+    /** Returns the future result; the thread that ends the request completes it. */
+    public final CompletableFuture<RpcResult> result() {
+        return result;
+    }
+
+    /** Cancels every command that has no outcome yet. */
+    public abstract void cancel(String reason);
 
     /**
-     * Starts what can start.
+     * Starts the commands that have no dependencies.
      *
-     * @throws io.mpreg.api.MpregLimitException if it cannot be admitted; nothing runs then
+     * @throws io.mpreg.api.MpregLimitException if a limit refuses the request; nothing has run
      */
-    void begin();
+    abstract void begin();
 
-    /** Gives up every command that has no outcome yet. */
-    void cancel(String reason);
+    abstract List<CommandRun> commands();
 
-    /** What runs at present, for people: some of it may be late. */
-    List<CommandProgress> active(long now);
+    /** Runs a task on a worker, on behalf of a timer or publisher that must not be delayed. */
+    abstract void post(Runnable task);
 
-    /** How far a command is that has started or ended, for people; likewise. */
-    Optional<CommandProgress> progress(String command, long now);
+    /** Handles the start of an attempt, before the provider is invoked. */
+    void attemptStarted(CommandRun run, Provider provider) {}
+
+    /** Handles the outcome of a command; called at most once for each. */
+    abstract void commandEnded(CommandRun run, CommandEnd outcome);
+
+    /** Releases the request's own memory, timers and subscriptions; may be called repeatedly. */
+    abstract void release();
+
+    final void complete(RpcResult composed, long now) {
+        release();
+        onEnd.accept(this);
+        events.requestCompleted(now - acceptedAt, composed.successRate());
+        result.complete(composed);
+    }
+
+    /** Fails the request after an internal error. The caller gets only the id of the log entry. */
+    final void abort(RuntimeException error) {
+        release();
+        commands().forEach(CommandRun::abort);
+        onEnd.accept(this);
+        String incident = services.host().ulids().next().toString();
+        LOG.log(
+                Level.ERROR,
+                "request "
+                        + LogText.of(identity.requestId())
+                        + " was aborted, incident "
+                        + incident,
+                LogText.of(error));
+        result.completeExceptionally(
+                MpregException.of(
+                        ErrorCode.INTERNAL,
+                        "the node failed; its log has the incident " + incident,
+                        Map.of("incident", incident)));
+    }
 }

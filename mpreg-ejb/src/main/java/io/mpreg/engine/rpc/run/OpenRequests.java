@@ -6,23 +6,28 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.CommandProgress;
+import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.GraphBuilder;
 import io.mpreg.engine.rpc.graph.SingleCallPlanner;
-import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.provider.ProviderSelector;
+import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.engine.rpc.spi.RpcHost;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The requests that are open.
@@ -36,8 +41,21 @@ public final class OpenRequests {
     private final Map<String, OpenRequest> open = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    public OpenRequests(RequestServices services) {
-        this.services = services;
+    public OpenRequests(
+            RpcHost host,
+            ProviderSelector selector,
+            EventWaitRegistry waits,
+            Supplier<ResultCache> resultCache) {
+        this.services =
+                new RequestServices(
+                        host,
+                        selector,
+                        new FunctionMeters(),
+                        waits,
+                        new RecentProgress(),
+                        resultCache,
+                        new CallTimeouts(host.platform().timers(), host.platform().clock()),
+                        new CommandDetails());
     }
 
     /** Checks a request and starts it. */
@@ -45,7 +63,7 @@ public final class OpenRequests {
         if (closed) {
             throw stopping();
         }
-        OpenRequest execution = running(request, caller);
+        OpenRequest execution = create(request, caller);
         enter(execution);
         try {
             execution.begin();
@@ -59,7 +77,7 @@ public final class OpenRequests {
         return execution;
     }
 
-    private OpenRequest running(RpcRequest given, ClientContext caller) {
+    private OpenRequest create(RpcRequest given, ClientContext caller) {
         RpcRequest request = given.deadline().isEmpty() ? given : withinDeadline(given);
         if (SingleCall.suits(request)) {
             checkTimes(request);
@@ -68,20 +86,12 @@ public final class OpenRequests {
             Optional<CallArguments> arguments = SingleCallPlanner.arguments(command, caller);
             if (arguments.isPresent()) {
                 return new SingleCall(
-                        services,
-                        caller,
-                        RequestIdentity.of(
-                                request, caller.caller().principal(), services.host().ulids()),
-                        request,
-                        step,
-                        arguments.get(),
-                        this::ended);
+                        services, caller, request, step, arguments.get(), this::ended);
             }
         }
         Graph graph = check(request, caller);
-        RequestIdentity identity =
-                RequestIdentity.of(request, caller.caller().principal(), services.host().ulids());
-        return new GraphRequest(services, caller, identity, request, graph, this::ended);
+
+        return new GraphRequest(services, caller, request, graph, this::ended);
     }
 
     /** The graph of a request; refuses what cannot be run. */
@@ -110,7 +120,7 @@ public final class OpenRequests {
      * @throws io.mpreg.api.MpregTimeoutException {@link ErrorCode#CALL_TIMED_OUT} if it leaves none
      */
     public RpcRequest withinDeadline(RpcRequest request) {
-        Duration time = request.timeout().orElse(settings().requestTimeout());
+        Duration time = request.timeout().orElse(services.settings().requestTimeout());
         if (request.deadline().isEmpty()) {
             return request;
         }
@@ -124,10 +134,6 @@ public final class OpenRequests {
         }
         Duration left = Duration.between(now, deadline);
         return left.compareTo(time) < 0 ? request.timeout(left) : request;
-    }
-
-    public RpcSettings settings() {
-        return services.settings();
     }
 
     private void enter(OpenRequest execution) {
@@ -176,15 +182,6 @@ public final class OpenRequests {
         return new RpcPlan(levels, candidates);
     }
 
-    /** The open request with that id. */
-    Optional<OpenRequest> open(String requestId) {
-        return Optional.ofNullable(open.get(requestId));
-    }
-
-    public Collection<OpenRequest> open() {
-        return open.values();
-    }
-
     /** Takes nothing any more and cancels what is open. */
     public void close() {
         closed = true;
@@ -197,5 +194,35 @@ public final class OpenRequests {
 
     public static MpregException stopping() {
         return MpregException.of(ErrorCode.UNAVAILABLE, "RPC of this node is stopping");
+    }
+
+    /** Returns a snapshot of each running command. */
+    public List<CommandProgress> active() {
+        long now = services.clock().nanos();
+        return open.values().stream()
+                .flatMap(request -> request.commands().stream())
+                .filter(CommandRun::isRunning)
+                .map(run -> run.progress(now))
+                .toList();
+    }
+
+    /** Returns the progress of a command that is running or ended recently. */
+    public Optional<CommandProgress> progress(String commandId) {
+        int colon = commandId.lastIndexOf(':');
+        OpenRequest request = colon < 0 ? null : open.get(commandId.substring(0, colon));
+        if (request != null) {
+            String name = commandId.substring(colon + 1);
+            for (CommandRun run : request.commands()) {
+                if (run.plan().name().equals(name) && (run.isRunning() || run.isEnded())) {
+                    return Optional.of(run.progress(services.clock().nanos()));
+                }
+            }
+        }
+        return services.recent().of(commandId);
+    }
+
+    /** Returns the statistics of each function, highest total time first. */
+    public List<FunctionReport> analytics() {
+        return services.meters().report();
     }
 }

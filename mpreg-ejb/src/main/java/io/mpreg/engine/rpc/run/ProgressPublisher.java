@@ -115,14 +115,14 @@ final class ProgressPublisher {
 
     /** How a command is called in topics. */
     private String id(CommandRun run) {
-        return identity.requestId() + ":" + run.plan.name();
+        return identity.requestId() + ":" + run.plan().name();
     }
 
     private Map<String, Object> command(CommandRun run) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("requestId", identity.requestId());
-        body.put("command", run.plan.name());
-        body.put("function", run.plan.requirements().function());
+        body.put("command", run.plan().name());
+        body.put("function", run.plan().requirements().function());
         body.put("node", run.node());
         return body;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class RecentProgress {
+final class RecentProgress {
 
     static final int MAX_COMMANDS = 1000;
 

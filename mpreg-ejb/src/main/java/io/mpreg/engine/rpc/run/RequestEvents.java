@@ -27,29 +27,13 @@ final class RequestEvents {
     private final ProgressPublisher topics;
     private final boolean progress;
 
-    private RequestEvents(
-            Monitor monitor,
-            RequestIdentity identity,
-            EventWaitRegistry desk,
-            CommandDetails details,
-            ProgressPublisher topics,
-            boolean progress) {
-        this.monitor = monitor;
+    RequestEvents(RequestServices services, RequestIdentity identity, boolean progress) {
+        this.monitor = services.host().monitor();
         this.identity = identity;
-        this.waits = desk;
-        this.details = details;
-        this.topics = topics;
+        this.waits = services.waits();
+        this.details = services.details();
+        this.topics = new ProgressPublisher(services.host(), identity);
         this.progress = progress;
-    }
-
-    static RequestEvents of(RequestServices services, RequestIdentity identity, boolean progress) {
-        return new RequestEvents(
-                services.host().monitor(),
-                identity,
-                services.waits(),
-                services.details(),
-                new ProgressPublisher(services.host(), identity),
-                progress);
     }
 
     void requestStarted(int commands) {
@@ -101,15 +85,11 @@ final class RequestEvents {
         }
     }
 
-    void commandEnded(CommandRun run) {
-        CommandEnd outcome = run.outcome;
-        if (outcome == null) {
-            return;
-        }
+    void commandEnded(CommandRun run, CommandEnd outcome) {
         if (watched()) {
             record(
                     outcome.succeeded() ? "rpc.command.completed" : "rpc.command.failed",
-                    run.started ? run.endedAt - run.startedAt : 0,
+                    run.started() ? run.endedAt() - run.startedAt() : 0,
                     outcome.succeeded(),
                     ending(run, outcome));
         }
@@ -139,7 +119,7 @@ final class RequestEvents {
      */
     void resolved(String from, CommandRun to) {
         if (progress) {
-            topics.resolved(from, to.plan.name());
+            topics.resolved(from, to.plan().name());
         }
     }
 

@@ -2,18 +2,20 @@ package io.mpreg.engine.rpc.run;
 
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
+import java.util.function.Supplier;
 
 /** What every request needs to run. */
-public record RequestServices(
+record RequestServices(
         RpcHost host,
         ProviderSelector selector,
         FunctionMeters meters,
         EventWaitRegistry waits,
         RecentProgress recent,
-        Results results,
+        Supplier<ResultCache> resultCache,
         CallTimeouts timeouts,
         CommandDetails details) {
 

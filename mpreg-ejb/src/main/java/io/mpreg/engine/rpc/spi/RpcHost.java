@@ -5,7 +5,6 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.Router;
-import io.mpreg.engine.rpc.provider.Relay;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 
@@ -25,5 +24,4 @@ public record RpcHost(
         Monitor monitor,
         MemoryBudget memory,
         MemoryAccount requestMemory,
-        MemoryAccount idempotencyMemory,
-        Relay relay) {}
+        MemoryAccount idempotencyMemory) {}

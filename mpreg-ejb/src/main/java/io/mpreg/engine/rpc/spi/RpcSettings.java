@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.spi;
 
+import io.mpreg.api.rpc.RpcRequest;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -56,57 +57,6 @@ public record RpcSettings(
         Objects.requireNonNull(durable, "durable");
     }
 
-    /** These limits, with the default ones for requests that outlive the node. */
-    public RpcSettings(
-            int maxParallel,
-            int maxCommands,
-            int maxRequests,
-            Duration requestTimeout,
-            Duration commandTimeout,
-            int maxAttempts,
-            int concurrency,
-            int maxWaiting,
-            int keyWindow,
-            Duration keyTime,
-            Duration progressInterval,
-            int maxEventWaits,
-            Duration eventTimeout) {
-        this(
-                maxParallel,
-                maxCommands,
-                maxRequests,
-                requestTimeout,
-                commandTimeout,
-                maxAttempts,
-                concurrency,
-                maxWaiting,
-                keyWindow,
-                keyTime,
-                progressInterval,
-                maxEventWaits,
-                eventTimeout,
-                DurableSettings.defaults());
-    }
-
-    /** The same with other limits of requests that outlive the node. */
-    public RpcSettings durable(DurableSettings limits) {
-        return new RpcSettings(
-                maxParallel,
-                maxCommands,
-                maxRequests,
-                requestTimeout,
-                commandTimeout,
-                maxAttempts,
-                concurrency,
-                maxWaiting,
-                keyWindow,
-                keyTime,
-                progressInterval,
-                maxEventWaits,
-                eventTimeout,
-                limits);
-    }
-
     /** What a node has that configures nothing. */
     public static RpcSettings defaults() {
         return new RpcSettings(
@@ -122,7 +72,13 @@ public record RpcSettings(
                 Duration.ofMinutes(5),
                 Duration.ofSeconds(1),
                 1000,
-                Duration.ofSeconds(30));
+                Duration.ofSeconds(30),
+                DurableSettings.defaults());
+    }
+
+    /** Returns the effective timeout of a request. */
+    public Duration timeoutOf(RpcRequest request) {
+        return bounded(request.timeout().orElse(requestTimeout));
     }
 
     /** A time that a caller chose, cut down to the longest that is reckoned with. */

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class TopicTrigger implements BatchedListener {
+final class TopicTrigger implements BatchedListener {
 
     private static final Logger LOG = System.getLogger(TopicTrigger.class.getName());
     private static final String COMMAND = "call";
@@ -200,7 +200,7 @@ public final class TopicTrigger implements BatchedListener {
             return;
         }
         Payload value = outcome.value().get().payload();
-        if (!isNothing(value)) {
+        if (!ResultPublication.isNothing(value)) {
             topics.publishAsync(
                             ResultPublication.publication(
                                             topic.get(), value, result.correlationId(), provider)
@@ -212,13 +212,6 @@ public final class TopicTrigger implements BatchedListener {
                                 }
                             });
         }
-    }
-
-    /** Whether a function has returned nothing, which is not published. */
-    public static boolean isNothing(Payload value) {
-        return value.isJson()
-                && value.sizeBound() == Payload.NULL.size()
-                && value.equals(Payload.NULL);
     }
 
     // ---- calls that are kept
