@@ -9,13 +9,13 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * An application that uses MPREG: what its client must know of it.
+ * An application that uses MPREG, as its injected client sees it.
  *
- * @param name the name under which the node's monitor knows it
- * @param settings how it wants to reach its node
- * @param threads where its listeners and functions run
- * @param context runs a task at once, on the thread that gives it, in the application's context
- * @param codec how its values are converted
+ * @param name its name in the node's monitor
+ * @param settings its settings for reaching the node
+ * @param threads the threads for its listeners and functions
+ * @param context runs a task on the calling thread, in the application's context
+ * @param codec the codec for its values
  */
 record Application(
         String name,
@@ -29,9 +29,9 @@ record Application(
     private static final String UNNAMED = "application";
 
     /**
-     * The application that the calling thread runs.
+     * Captures the application of the calling thread.
      *
-     * @throws io.mpreg.api.MpregConfigException if its settings are wrong
+     * @throws io.mpreg.api.MpregConfigException if its settings are invalid
      */
     static Application here() {
         ClassLoader loader = loaderHere();
@@ -59,7 +59,7 @@ record Application(
         }
     }
 
-    /** The class loader of the application that the calling thread runs. */
+    /** Returns the class loader of the calling thread's application. */
     static ClassLoader loaderHere() {
         return Optional.ofNullable(Thread.currentThread().getContextClassLoader())
                 .orElseGet(Application.class::getClassLoader);

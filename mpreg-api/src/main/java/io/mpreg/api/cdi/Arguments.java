@@ -14,14 +14,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the arguments of an invocation into those of a method: by position first, the rest by name.
+ * Binds the arguments of an invocation to the parameters of a method: by position first, the rest
+ * by name.
  *
  * @param function the name of the function
  * @param signature the parameters of the method
  */
 record Arguments(String function, Signature signature) {
 
-    /** The arguments for the method. */
+    /** Returns the arguments to call the method with. */
     @Nullable Object[] of(RpcContext context) {
         @Nullable Object[] values = new Object[signature.method().getParameterCount()];
         java.util.Arrays.fill(values, context);

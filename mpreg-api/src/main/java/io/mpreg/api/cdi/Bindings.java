@@ -13,12 +13,15 @@ import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
 
 /**
- * Tells the container what the annotations of MPREG are, which by themselves know nothing of CDI,
- * so that the API is of use where there is none.
+ * Declares MPREG's annotations as qualifiers and interceptor bindings. The annotations do not refer
+ * to CDI themselves, so that the API also works without it.
  */
 final class Bindings {
 
-    /** Around transactions, so that entries go when a transaction of the method has ended. */
+    /**
+     * Priority outside the transaction interceptor, so that invalidation follows the end of the
+     * method's transaction.
+     */
     private static final int AROUND_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 100;
 
     private Bindings() {}
@@ -42,7 +45,10 @@ final class Bindings {
                 AROUND_TRANSACTIONS + 1);
     }
 
-    /** What its members say is for the one who makes the object. */
+    /**
+     * Declares a qualifier with non-binding members, which the producer reads from the injection
+     * point.
+     */
     private static void qualifier(
             BeforeBeanDiscovery discovery, Class<? extends Annotation> qualifier) {
         discovery
@@ -68,13 +74,13 @@ final class Bindings {
                 .add(bound);
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class InterceptorLiteral extends AnnotationLiteral<Interceptor>
             implements Interceptor {
         private static final long serialVersionUID = 1L;
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class PriorityLiteral extends AnnotationLiteral<Priority>
             implements Priority {
         private static final long serialVersionUID = 1L;

@@ -18,10 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls of methods whose results are kept. A cache that is out of reach never fails a call: the
- * method runs.
+ * The logic of both cache interceptors. An unreachable cache never fails a cached method: the
+ * method runs instead.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class CacheCalls {
 
@@ -36,7 +36,7 @@ final class CacheCalls {
         this.methods = methods;
     }
 
-    /** Answers a call of a method whose results are kept. */
+    /** Intercepts a call of a cached method. */
     @Nullable Object answer(InvocationContext call) throws Exception {
         Optional<CachedMethod> how = methods.cached(call.getMethod());
         return how.isPresent()
@@ -44,7 +44,7 @@ final class CacheCalls {
                 : call.proceed();
     }
 
-    /** Runs a call of a method, and drops what it says. */
+    /** Intercepts a call of a method that invalidates entries. */
     @Nullable Object drop(InvocationContext call) throws Exception {
         Optional<Invalidation> what = methods.invalidation(call.getMethod());
         return what.isPresent()
@@ -52,10 +52,13 @@ final class CacheCalls {
                 : call.proceed();
     }
 
-    /** A call whose stage others can share. */
+    /** The key under which concurrent calls share one stage. */
     private record Place(String region, String key, String generation) {}
 
-    /** A null that is not to be kept; it has no trace because nobody sees it. */
+    /**
+     * Signal for a null result that must not be cached. It never reaches the caller, so it has no
+     * stack trace.
+     */
     private static final class NotKept extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -65,7 +68,7 @@ final class CacheCalls {
         }
     }
 
-    /** One run of a method, for which a cache has asked. <b>Not</b> thread-safe. */
+    /** One run of a method as a cache loader. <b>Not</b> thread-safe. */
     private static final class Load {
         private final Callable<?> method;
         private final CachedMethod how;
@@ -94,12 +97,7 @@ final class CacheCalls {
         }
     }
 
-    /**
-     * The result that is kept, or that of the method.
-     *
-     * @param arguments those of the call
-     * @param method runs it
-     */
+    /** Returns the cached result, or runs the method and caches its result. */
     private @Nullable Object call(
             CachedMethod how, @Nullable Object[] arguments, Callable<?> method) throws Exception {
         Optional<CacheClient> cache = node.usable().map(client -> client.cache(how.region()));
@@ -142,7 +140,7 @@ final class CacheCalls {
         }
     }
 
-    /** The failure of the call that ran the method for this one as well. */
+    /** Unwraps the failure of another caller's load that this call waited for. */
     private static Exception others(MpregException e) {
         return e.code() == ErrorCode.EXECUTION_FAILED
                         && e.getCause() instanceof RuntimeException own
@@ -159,7 +157,7 @@ final class CacheCalls {
                 String.join(" ", e.toString().lines().toList()));
     }
 
-    @SuppressWarnings("unchecked") // of whatever the method returns
+    @SuppressWarnings("unchecked") // the stage has the method's result type
     private CompletionStage<Object> staged(
             CacheClient cache,
             String key,
@@ -208,7 +206,7 @@ final class CacheCalls {
         return mine.copy();
     }
 
-    /** Runs the method for an entry that is old; the next call that finds it so tries again. */
+    /** Runs the method to refresh an old entry. If that fails, the next call tries again. */
     private static void refresh(
             CacheReservation place, String key, CachedMethod how, Callable<?> method) {
         try {
@@ -249,9 +247,10 @@ final class CacheCalls {
     }
 
     /**
-     * Runs a method, and drops entries when it has returned or its stage has ended well.
+     * Runs a method, and invalidates entries once it has returned or its stage has completed
+     * normally.
      *
-     * @throws MpregException if the entries could not be dropped
+     * @throws MpregException if the invalidation fails
      */
     private @Nullable Object drop(
             Invalidation what, @Nullable Object[] arguments, Callable<?> method) throws Exception {
@@ -269,7 +268,7 @@ final class CacheCalls {
         return result;
     }
 
-    /** A node that is not there has nothing that could be dropped. */
+    /** Invalidates the entries. Without a node there are none. */
     private void drop(Invalidation what, @Nullable Object[] arguments) {
         node.now().ifPresent(reached -> what.run(reached.client().cache(what.region()), arguments));
     }

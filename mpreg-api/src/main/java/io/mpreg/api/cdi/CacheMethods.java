@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * The methods of an application that use the cache by annotation.
+ * The methods of an application that have cache annotations.
  *
- * <p><b>Threads.</b> Filled by one thread while the container starts, read by any number after.
+ * <p><b>Threads.</b> Filled by one thread while the container starts; safe to read afterwards.
  */
 final class CacheMethods {
 
@@ -25,7 +25,7 @@ final class CacheMethods {
     private final Map<Method, Invalidation> invalidations = new ConcurrentHashMap<>();
     private final Problems problems = new Problems();
 
-    /** Looks at the methods of a bean. */
+    /** Collects and validates the annotated methods of a bean. */
     void inspect(AnnotatedType<?> type) {
         for (AnnotatedMethod<?> annotated : type.getMethods()) {
             Method method = annotated.getJavaMember();
@@ -70,22 +70,19 @@ final class CacheMethods {
         }
     }
 
-    /** How the results of a method are kept, if they are. */
     Optional<CachedMethod> cached(Method method) {
         return Optional.ofNullable(cached.get(method));
     }
 
-    /** What goes when a method has returned, if anything does. */
     Optional<Invalidation> invalidation(Method method) {
         return Optional.ofNullable(invalidations.get(method));
     }
 
-    /** Whether there is any. */
     boolean isEmpty() {
         return cached.isEmpty() && invalidations.isEmpty();
     }
 
-    /** What is wrong with the annotations, for people. */
+    /** Returns the definition errors. */
     List<String> problems() {
         return problems.texts();
     }

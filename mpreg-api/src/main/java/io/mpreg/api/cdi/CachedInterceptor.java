@@ -6,7 +6,14 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 import org.jspecify.annotations.Nullable;
 
-/** Answers calls of methods with {@link MpregCached}. Made an interceptor by the extension. */
+/**
+ * The interceptor for {@link MpregCached}. {@link MpregExtension} registers it; applications do not
+ * use it directly.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.1
+ */
 public class CachedInterceptor {
 
     private final CacheCalls calls;

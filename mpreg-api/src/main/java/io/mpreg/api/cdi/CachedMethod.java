@@ -16,17 +16,17 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method whose results are kept.
+ * The parsed {@link MpregCached} annotation of a method.
  *
- * @param region where
- * @param key under which key
- * @param options for how long
- * @param tags with which tags
- * @param dependsOn with which other keys it goes
- * @param type what kept results are converted to
- * @param async whether it returns a stage of the result
- * @param optional whether it returns an {@code Optional} of the result
- * @param keepsNull whether null is kept
+ * @param region the region of the entry
+ * @param key the key of the entry
+ * @param options the options with the time to live
+ * @param tags the tags of the entry
+ * @param dependsOn the keys that the entry depends on
+ * @param type the type that cached results are converted to
+ * @param async whether the method returns a stage of the result
+ * @param optional whether the method returns an {@code Optional} of the result
+ * @param keepsNull whether null is cached
  */
 record CachedMethod(
         String region,
@@ -40,9 +40,9 @@ record CachedMethod(
         boolean keepsNull) {
 
     /**
-     * Reads the annotation of a method.
+     * Parses the annotation of a method.
      *
-     * @throws IllegalArgumentException that says what is wrong with it
+     * @throws IllegalArgumentException if the annotation is invalid
      */
     static CachedMethod of(Method method, MpregCached annotation) {
         Class<?> returned = method.getReturnType();
@@ -90,7 +90,7 @@ record CachedMethod(
                 : Object.class;
     }
 
-    /** How the result for these arguments is kept. */
+    /** Returns the options for caching the result of a call with these arguments. */
     PutOptions options(@Nullable Object[] arguments) {
         if (tags.isEmpty() && dependsOn.isEmpty()) {
             return options;

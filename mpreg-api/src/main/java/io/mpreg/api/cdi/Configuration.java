@@ -17,16 +17,13 @@ import org.eclipse.microprofile.config.ConfigValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of an application: MicroProfile Config where there is one, else the system
+ * The configuration of an application: MicroProfile Config if available, otherwise the system
  * properties.
  *
  * <p>MicroProfile Config treats a key as missing when its value has an expression that cannot be
- * expanded. A key that somebody has set must not fall back to its default in silence, so reading it
- * fails here.
+ * expanded. A key that is set must not silently fall back to its default, so reading it fails here.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
- *
- * @since 0.1
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Configuration implements Function<String, Optional<String>> {
 
@@ -35,7 +32,7 @@ public final class Configuration implements Function<String, Optional<String>> {
     private static final String OPENING = "${";
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}:]+)(:?)");
 
-    /** How many variables may lead to each other while the missing one is looked for. */
+    /** Longest chain of variables that the search for a missing one follows. */
     private static final int DEEPEST = 10;
 
     /** Liberty's prefix of environment variables, which MicroProfile Config does not know. */
@@ -51,10 +48,10 @@ public final class Configuration implements Function<String, Optional<String>> {
     }
 
     /**
-     * A value as the configuration has it.
+     * A configured value.
      *
-     * @param written what somebody wrote; null if nobody wrote anything
-     * @param expanded the same with its expressions expanded; null if that is not possible
+     * @param written the raw text; null if the key is not set
+     * @param expanded the text with its expressions expanded; null if that is not possible
      */
     private record Setting(@Nullable String written, @Nullable String expanded) {
 
@@ -63,12 +60,15 @@ public final class Configuration implements Function<String, Optional<String>> {
         }
     }
 
-    /** The configuration of whoever has this one. */
+    /** Wraps a MicroProfile configuration. */
     public static Configuration of(Config config) {
         return MicroProfile.of(config);
     }
 
-    /** MicroProfile Config where the application has it, else the system properties. */
+    /**
+     * Returns the application's MicroProfile configuration if it has one, otherwise the system
+     * properties.
+     */
     static Configuration of(ClassLoader application) {
         try {
             return MicroProfile.of(application);
@@ -84,7 +84,7 @@ public final class Configuration implements Function<String, Optional<String>> {
     }
 
     /**
-     * The value of a key, if it is set; it may be empty.
+     * Returns the value of a key, if it is set. The value may be an empty string.
      *
      * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if it has an expression that
      *     cannot be expanded; the message names key, value and variable
@@ -106,7 +106,7 @@ public final class Configuration implements Function<String, Optional<String>> {
                 null);
     }
 
-    /** The names of all keys that are set, as far as the sources tell them. */
+    /** Returns the names of all keys that the sources list. */
     public Iterable<String> names() {
         return names.get();
     }
@@ -128,7 +128,7 @@ public final class Configuration implements Function<String, Optional<String>> {
                         : "");
     }
 
-    /** Follows the variables of a value to those that are not set and have no default. */
+    /** Collects, recursively, the variables of a value that are not set and have no default. */
     private void collectMissing(String text, Set<String> missing, int depth) {
         Matcher variables = VARIABLE.matcher(text);
         while (depth > 0 && variables.find()) {
@@ -150,7 +150,10 @@ public final class Configuration implements Function<String, Optional<String>> {
                 ErrorCode.BAD_CONFIGURATION, text, Map.of("key", key, "problem", text), cause);
     }
 
-    /** Loaded only when it is called, so that its API may be absent. */
+    /**
+     * The calls of MicroProfile Config. This class is loaded on first use, so that API may be
+     * absent.
+     */
     private static final class MicroProfile {
 
         private MicroProfile() {}

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method that is a consumer. Its concurrency is the number of deliveries that may be unsettled at
- * a time, so that it holds for methods that return a stage as well.
+ * A method with {@link MpregConsumer}. Its concurrency becomes the prefetch, so the limit also
+ * holds for methods that return a stage.
  */
 record ConsumerMethod(Bean<?> bean, Signature signature, MpregConsumer annotation)
         implements ServedMethod {
@@ -40,7 +40,7 @@ record ConsumerMethod(Bean<?> bean, Signature signature, MpregConsumer annotatio
                                 delivery -> take(delivery, target, running, node)));
     }
 
-    /** Makes the queue if there is none. */
+    /** Starts a consumer, and creates the queue if it is missing. */
     private static Consumer consume(
             QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
         try {
@@ -54,7 +54,10 @@ record ConsumerMethod(Bean<?> bean, Signature signature, MpregConsumer annotatio
         }
     }
 
-    /** Listeners get one delivery at a time; more than that needs more threads. */
+    /**
+     * Runs the method on this thread or another. A listener gets one delivery at a time, so
+     * concurrency needs more threads.
+     */
     private void take(Delivery<Object> delivery, Target target, Running running, LateNode node) {
         if (annotation.concurrency() == 1) {
             work(delivery, target, running);
@@ -63,7 +66,10 @@ record ConsumerMethod(Bean<?> bean, Signature signature, MpregConsumer annotatio
         }
     }
 
-    /** A delivery that comes while the application stops returns to its queue. */
+    /**
+     * Calls the method and settles the delivery. A delivery that arrives while the application
+     * stops returns to its queue.
+     */
     private void work(Delivery<Object> delivery, Target target, Running running) {
         if (!running.enter()) {
             settled(delivery.nack(Refusal.release()));

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A method that is a function. */
+/** A method with {@link MpregFunction}. */
 record FunctionMethod(Bean<?> bean, Signature signature, MpregFunction annotation)
         implements ServedMethod {
 

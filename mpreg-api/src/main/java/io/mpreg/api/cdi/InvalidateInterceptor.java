@@ -6,7 +6,14 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 import org.jspecify.annotations.Nullable;
 
-/** Drops entries after calls of methods with {@link MpregInvalidate}. */
+/**
+ * The interceptor for {@link MpregInvalidate}. {@link MpregExtension} registers it; applications do
+ * not use it directly.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.1
+ */
 public class InvalidateInterceptor {
 
     private final CacheCalls calls;

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What goes when a method has returned.
+ * The parsed {@link MpregInvalidate} annotation of a method.
  *
- * @param region of which region
- * @param keys entries of these keys
- * @param patterns entries that match these patterns
- * @param tags entries with these tags
- * @param all everything
+ * @param region the region of the entries
+ * @param keys the keys to invalidate
+ * @param patterns the key patterns to invalidate
+ * @param tags the tags to invalidate
+ * @param all whether to invalidate the whole region
  */
 record Invalidation(
         String region,
@@ -23,9 +23,9 @@ record Invalidation(
         boolean all) {
 
     /**
-     * Reads the annotation of a method.
+     * Parses the annotation of a method.
      *
-     * @throws IllegalArgumentException that says what is wrong with it
+     * @throws IllegalArgumentException if the annotation is invalid
      */
     static Invalidation of(Method method, MpregInvalidate annotation) {
         boolean nothing =
@@ -43,7 +43,7 @@ record Invalidation(
                 annotation.all());
     }
 
-    /** Drops it. */
+    /** Invalidates the entries for a call with these arguments. */
     void run(CacheClient cache, @Nullable Object[] arguments) {
         if (all) {
             cache.invalidatePattern("#");

@@ -8,17 +8,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text with places for parameters of a method and for what they hold, such as {@code
+ * A text with placeholders for method parameters and their properties, such as {@code
  * prices.{order.customer.id}}.
  *
- * @param parts what it consists of
+ * @param parts the literals and placeholders, in order
  */
 record KeyExpression(List<Part> parts) {
 
-    /** A piece of text, or a place. */
+    /** A literal or a placeholder. */
     interface Part {
 
-        /** The text for these arguments. */
+        /** Returns the text for these arguments. */
         String text(@Nullable Object[] arguments, Function<@Nullable Object, String> form);
     }
 
@@ -36,7 +36,7 @@ record KeyExpression(List<Part> parts) {
         }
     }
 
-    /** All parameters, one segment each. */
+    /** Returns the default expression: one segment for each parameter. */
     static KeyExpression ofAll(Method method) {
         if (method.getParameterCount() == 0) {
             throw new IllegalArgumentException(
@@ -53,9 +53,9 @@ record KeyExpression(List<Part> parts) {
     }
 
     /**
-     * Reads an expression.
+     * Parses an expression.
      *
-     * @throws IllegalArgumentException that says what is wrong with it
+     * @throws IllegalArgumentException if the expression is invalid
      */
     static KeyExpression parse(String text, Method method) {
         List<Part> parts = new ArrayList<>();
@@ -122,12 +122,12 @@ record KeyExpression(List<Part> parts) {
         throw new IllegalArgumentException("it has no parameter '" + name + "'");
     }
 
-    /** The key for these arguments: each place is one segment. */
+    /** Returns the key for these arguments. Each placeholder is escaped to one segment. */
     String key(@Nullable Object[] arguments) {
         return CacheKey.bounded(text(arguments, CacheKey::segment));
     }
 
-    /** The text for these arguments, as it is. */
+    /** Returns the text for these arguments, without escaping. */
     String plain(@Nullable Object[] arguments) {
         return text(arguments, CacheKey::text);
     }

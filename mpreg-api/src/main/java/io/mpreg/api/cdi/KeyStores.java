@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Whom an application trusts, and which certificate it shows, from files that it names. */
+/** Builds the TLS context of a client from its configured trust store and key store. */
 final class KeyStores {
 
     static final String TRUSTED = "mpreg.client.trust-store";
@@ -30,18 +30,15 @@ final class KeyStores {
 
     private final Function<String, Optional<String>> source;
 
-    /**
-     * @param source the value of a key, if it is set
-     */
     KeyStores(Function<String, Optional<String>> source) {
         this.source = source;
     }
 
     /**
-     * What the settings say; empty if they say nothing, and the JVM's default is meant.
+     * Returns the TLS context; empty if no store is configured and the JVM's default applies.
      *
-     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if a store cannot be used, or has
-     *     nothing of what it is for
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if a store cannot be read, or has
+     *     no certificate or private key
      */
     Optional<SSLContext> context() {
         Optional<String> trusted = source.apply(TRUSTED);
@@ -139,8 +136,8 @@ final class KeyStores {
     }
 
     /**
-     * The refusal of a store without what it is for. One that is encrypted seems to be empty to
-     * those who have no password.
+     * Creates the error for a store without usable entries. An encrypted store looks empty when it
+     * is opened without a password.
      */
     private static MpregException empty(
             String key, String file, String what, String passwordKey, Optional<char[]> password) {

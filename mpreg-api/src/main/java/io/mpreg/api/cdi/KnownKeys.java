@@ -13,14 +13,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration keys that somebody reads, to find misspelt ones among those that are set.
+ * The set of valid configuration keys, used to detect misspelt ones.
  *
- * <p>An environment variable stands for a key by the rules of MicroProfile Config: the key with an
- * underscore for every character that is no letter and no digit, as it is or in upper case.
+ * <p>An environment variable maps to a key by the rules of MicroProfile Config: every character
+ * other than a letter or digit becomes an underscore, and the name may be in upper case.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
- *
- * @since 0.1
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class KnownKeys {
 
@@ -31,8 +29,9 @@ public final class KnownKeys {
     private final Set<String> variables = new HashSet<>();
 
     /**
-     * @param prefix the beginning of all these keys, up to a dot
-     * @param keys the keys
+     * Creates the set.
+     *
+     * @param prefix the common prefix of the keys, including its dot
      */
     public KnownKeys(String prefix, Collection<String> keys) {
         this.prefix = prefix;
@@ -44,14 +43,14 @@ public final class KnownKeys {
     }
 
     /**
-     * A key that is set and that nobody reads.
+     * A key that is set but unknown.
      *
-     * @param name the name as the configuration has it
-     * @param nearest the known name that is spelt most alike, if one is similar
+     * @param name the name as configured
+     * @param nearest the most similar known name, if one is close enough
      */
     public record Unknown(String name, Optional<String> nearest) {
 
-        /** The sentence for a log. */
+        /** Returns the warning for the log. */
         @Override
         public String toString() {
             return "configuration key "
@@ -61,12 +60,11 @@ public final class KnownKeys {
         }
     }
 
-    /** The keys. */
     public Set<String> keys() {
         return Collections.unmodifiableSet(keys);
     }
 
-    /** The names that look like one of these keys and are none, in alphabetical order. */
+    /** Returns the unknown names that look like keys of this set, in alphabetical order. */
     public List<Unknown> unknown(Iterable<String> names) {
         Set<String> all = new TreeSet<>();
         Set<String> set = new HashSet<>();
@@ -91,8 +89,8 @@ public final class KnownKeys {
     }
 
     /**
-     * An environment variable counts as misspelt only if a known one is similar: others set some
-     * with the same beginning, such as Kubernetes for a service with the name of the product.
+     * Reports an environment variable only if a known one is similar. Other software uses the same
+     * prefix, such as Kubernetes for a service named after the product.
      */
     private Optional<Unknown> misspeltVariable(String name) {
         if (!variable(name).startsWith(variable(prefix)) || variables.contains(name)) {
@@ -114,7 +112,7 @@ public final class KnownKeys {
         return NO_LETTER_OR_DIGIT.matcher(name).replaceAll("_");
     }
 
-    /** The candidate with the fewest different characters, if these are less than a third. */
+    /** Returns the closest candidate, if it differs in at most about a third of the characters. */
     private Optional<String> nearest(String name, Iterable<String> candidates) {
         int least = Math.max(3, (name.length() - prefix.length()) / 3 + 1);
         @Nullable String nearest = null;
@@ -128,7 +126,7 @@ public final class KnownKeys {
         return Optional.ofNullable(nearest);
     }
 
-    /** The number of characters to insert, remove or exchange. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A cache region of the node that is there. */
+/** A cache region of the current node. */
 final class LateCache implements CacheClient {
 
     private final LateNode node;

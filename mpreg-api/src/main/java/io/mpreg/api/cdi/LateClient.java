@@ -13,7 +13,7 @@ import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 
-/** The injected client: every operation goes to the node that is there at that moment. */
+/** The injected client. Every operation goes to the current node. */
 final class LateClient implements MpregClient {
 
     private final LateNode node;

@@ -3,7 +3,7 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.queue.Consumer;
 import java.util.concurrent.CompletionStage;
 
-/** A consumer that stays in place over nodes. */
+/** A consumer that survives the replacement of its node. */
 final class LateConsumer extends LateRegistration<Consumer> implements Consumer {
 
     LateConsumer(LateNode node, Standing<Consumer> standing) {

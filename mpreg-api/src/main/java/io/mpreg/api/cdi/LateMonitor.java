@@ -7,7 +7,7 @@ import io.mpreg.api.monitor.MonitorEvent;
 import java.util.List;
 import java.util.Map;
 
-/** The monitor of the node that is there. */
+/** The monitor of the current node. */
 final class LateMonitor implements MonitorClient {
 
     private final LateNode node;

@@ -23,10 +23,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of one application, found when it is needed and found again when it was replaced.
+ * Tracks the node of one application: finds it on first use, and again after it is replaced.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Nothing of the node and nothing of the
- * application runs on the thread that publishes a node.
+ * <p><b>Threads.</b> Thread-safe. The thread that publishes a node never runs node or application
+ * code from here.
  */
 final class LateNode implements AutoCloseable {
 
@@ -43,35 +43,39 @@ final class LateNode implements AutoCloseable {
     private @Nullable Ways ways;
 
     /**
-     * @param surroundings tells the application that the calling thread runs
+     * Creates a tracker.
+     *
+     * @param surroundings captures the application of the calling thread
      */
     LateNode(Supplier<Application> surroundings) {
         this.surroundings = surroundings;
     }
 
-    /** The client of the node, for which it waits a bounded time. */
+    /** Returns the client of the node, waiting a bounded time for a node. */
     MpregClient client() {
         return reach().client();
     }
 
-    /** The way to the node, for which it waits a bounded time. */
+    /** Returns the node, waiting a bounded time for one. */
     Reached reach() {
         Reached now = reached.get();
         return now != null ? now : awaited();
     }
 
-    /** Whether registrations are method calls of a node; else they go with a connection. */
+    /**
+     * Returns whether registrations are direct method calls. Otherwise they end with their
+     * connection.
+     */
     boolean isDirect() {
         Reached now = reached.get();
         return now == null || now.way() == Attachment.SHARED;
     }
 
-    /** Whether this is the way to the node at present. */
     boolean isCurrent(Reached node) {
         return reached.get() == node;
     }
 
-    /** The way to the node, if there is one; without waiting. */
+    /** Returns the node if there is one, without waiting. */
     Optional<Reached> now() {
         Reached known = reached.get();
         if (known != null) {
@@ -86,7 +90,7 @@ final class LateNode implements AutoCloseable {
         }
     }
 
-    /** The client of the node, if it answers at present; without waiting. */
+    /** Returns the client of the node if it is reachable now, without waiting. */
     Optional<MpregClient> usable() {
         return now().map(Reached::client)
                 .filter(
@@ -95,7 +99,7 @@ final class LateNode implements AutoCloseable {
                                         || remote.state() == ConnectionState.CONNECTED);
     }
 
-    /** Registers something now, and keeps it in place. */
+    /** Registers with the current node now, and with every node that replaces it. */
     <R extends Registration> Standing<R> register(Standing<R> standing) {
         reach();
         standings.add(standing);
@@ -111,7 +115,9 @@ final class LateNode implements AutoCloseable {
         return standing;
     }
 
-    /** Registers these as soon as there is a node, and keeps them in place. */
+    /**
+     * Registers in the background as soon as there is a node, and with every node that replaces it.
+     */
     void registerLater(List<? extends Standing<?>> more) {
         more.forEach(standings::add);
         execute(this::look);
@@ -122,9 +128,9 @@ final class LateNode implements AutoCloseable {
     }
 
     /**
-     * The application, which is the one of the first thread that asks.
+     * Returns the application, which the first call captures from its thread.
      *
-     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if its settings are wrong
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if its settings are invalid
      */
     Application application() {
         Application known = application;
@@ -152,9 +158,9 @@ final class LateNode implements AutoCloseable {
     }
 
     /**
-     * Runs on a thread of the application.
+     * Runs a task on an application thread.
      *
-     * @return false if it has none to give, as when it is stopping
+     * @return false if the executor refuses it, as it does while the application stops
      */
     boolean execute(Runnable task) {
         try {
@@ -166,7 +172,7 @@ final class LateNode implements AutoCloseable {
         }
     }
 
-    /** Runs later, on a thread of the application. */
+    /** Runs a task on an application thread after a delay. */
     void executeLater(Duration delay, Runnable task) {
         try {
             application().threads().after(delay, () -> execute(task));
@@ -175,7 +181,7 @@ final class LateNode implements AutoCloseable {
         }
     }
 
-    /** On the thread that publishes or withdraws a node. */
+    /** Runs on the thread that publishes or withdraws a node. */
     private void nodeChanged() {
         Reached now = reached.get();
         if (now != null && now.way() == Attachment.SHARED && !now.leadsTo(NodeRegistry.current())) {
@@ -191,7 +197,7 @@ final class LateNode implements AutoCloseable {
         }
     }
 
-    /** Looks whether there is a node, and puts in place what is to be registered. */
+    /** Looks for a node, and makes the registrations that it lacks. */
     void look() {
         Reached found;
         lock.lock();

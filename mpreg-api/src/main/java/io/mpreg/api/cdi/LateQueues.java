@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Queues at the node that is there; consumers stay in place when it is replaced. */
+/** The queues of the current node. Consumers survive its replacement. */
 final class LateQueues implements QueueClient {
 
     private final LateNode node;

@@ -2,7 +2,7 @@ package io.mpreg.api.cdi;
 
 import io.mpreg.api.Registration;
 
-/** What the application holds of something that stays in place over nodes. */
+/** The application's handle of a registration that survives the replacement of its node. */
 class LateRegistration<R extends Registration> implements Registration {
 
     private final LateNode node;

@@ -5,7 +5,7 @@ import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.api.route.RoutingClient;
 import java.util.List;
 
-/** The routing policies of the node that is there at that moment. */
+/** The routing policies of the current node. */
 record LateRouting(LateNode node) implements RoutingClient {
 
     @Override

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** RPC at the node that is there; functions stay in place when it is replaced. */
+/** The RPC system of the current node. Functions survive its replacement. */
 final class LateRpc implements RpcClient {
 
     private final LateNode node;

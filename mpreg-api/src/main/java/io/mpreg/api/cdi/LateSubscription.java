@@ -3,7 +3,7 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.topic.Subscription;
 import java.util.concurrent.CompletionStage;
 
-/** A subscription that stays in place over nodes. */
+/** A subscription that survives the replacement of its node. */
 final class LateSubscription extends LateRegistration<Subscription> implements Subscription {
 
     LateSubscription(LateNode node, Standing<Subscription> standing) {

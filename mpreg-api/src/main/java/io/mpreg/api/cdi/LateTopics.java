@@ -12,7 +12,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Topics at the node that is there; subscriptions stay in place when it is replaced. */
+/** The topics of the current node. Subscriptions survive its replacement. */
 final class LateTopics implements TopicClient {
 
     private final LateNode node;

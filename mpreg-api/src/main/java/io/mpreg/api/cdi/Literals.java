@@ -12,8 +12,8 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import jakarta.enterprise.util.AnnotationLiteral;
 
 /**
- * The annotations of MPREG as objects: for {@code Instance.select}, and for extensions that add
- * them to classes of others.
+ * Instances of MPREG's annotations, for {@code Instance.select} and for extensions that annotate
+ * other classes.
  *
  * <pre>{@code
  * CacheClient prices = instance.select(CacheClient.class, Literals.region("prices")).get();
@@ -29,47 +29,47 @@ public final class Literals {
 
     private Literals() {}
 
-    /** {@code @Region(name)}. */
+    /** Returns {@code @Region(name)}. */
     public static Region region(String name) {
         return new RegionLiteral(name);
     }
 
-    /** {@code @MpregService(prefix)}. */
+    /** Returns {@code @MpregService(prefix)}. */
     public static MpregService service(String prefix) {
         return new ServiceLiteral(prefix);
     }
 
-    /** {@code @MpregFunction(name)}. */
+    /** Returns {@code @MpregFunction(name)}. */
     public static MpregFunction function(String name) {
         return new FunctionLiteral(name);
     }
 
-    /** {@code @MpregSubscribe(patterns)}. */
+    /** Returns {@code @MpregSubscribe(patterns)}. */
     public static MpregSubscribe subscribe(String... patterns) {
         return new SubscribeLiteral(patterns);
     }
 
-    /** {@code @OnTopic(pattern)}. */
+    /** Returns {@code @OnTopic(pattern)}. */
     public static OnTopic onTopic(String pattern) {
         return new OnTopicLiteral(pattern);
     }
 
-    /** {@code @MpregConsumer(queue = queue, group = group, concurrency = concurrency)}. */
+    /** Returns {@code @MpregConsumer(queue = queue, group = group, concurrency = concurrency)}. */
     public static MpregConsumer consumer(String queue, String group, int concurrency) {
         return new ConsumerLiteral(queue, group, concurrency);
     }
 
-    /** {@code @MpregCached(region = region, key = key)}. */
+    /** Returns {@code @MpregCached(region = region, key = key)}. */
     public static MpregCached cached(String region, String key) {
         return new CachedLiteral(region, key);
     }
 
-    /** {@code @MpregInvalidate(region = region, key = keys)}. */
+    /** Returns {@code @MpregInvalidate(region = region, key = keys)}. */
     public static MpregInvalidate invalidate(String region, String... keys) {
         return new InvalidateLiteral(region, keys);
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class RegionLiteral extends AnnotationLiteral<Region> implements Region {
         private static final long serialVersionUID = 1L;
         private final String value;
@@ -84,7 +84,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class OnTopicLiteral extends AnnotationLiteral<OnTopic>
             implements OnTopic {
         private static final long serialVersionUID = 1L;
@@ -100,7 +100,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class ServiceLiteral extends AnnotationLiteral<MpregService>
             implements MpregService {
         private static final long serialVersionUID = 1L;
@@ -136,7 +136,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class FunctionLiteral extends AnnotationLiteral<MpregFunction>
             implements MpregFunction {
         private static final long serialVersionUID = 1L;
@@ -202,7 +202,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class SubscribeLiteral extends AnnotationLiteral<MpregSubscribe>
             implements MpregSubscribe {
         private static final long serialVersionUID = 1L;
@@ -233,7 +233,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class ConsumerLiteral extends AnnotationLiteral<MpregConsumer>
             implements MpregConsumer {
         private static final long serialVersionUID = 1L;
@@ -263,7 +263,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class CachedLiteral extends AnnotationLiteral<MpregCached>
             implements MpregCached {
         private static final long serialVersionUID = 1L;
@@ -306,7 +306,7 @@ public final class Literals {
         }
     }
 
-    @SuppressWarnings("all") // an annotation as an object
+    @SuppressWarnings("all") // an annotation literal
     private static final class InvalidateLiteral extends AnnotationLiteral<MpregInvalidate>
             implements MpregInvalidate {
         private static final long serialVersionUID = 1L;

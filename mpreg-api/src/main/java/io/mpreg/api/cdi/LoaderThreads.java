@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * Threads of the client's own, for where the server has none to give.
+ * The client's own threads, used when the server has no managed executor.
  *
  * @param own the threads
- * @param context runs a task at once in the application's context
+ * @param context runs a task on the calling thread, in the application's context
  */
 record LoaderThreads(ClientThreads own, Executor context) implements ClientThreads {
 

@@ -11,21 +11,22 @@ import javax.naming.NamingException;
 /**
  * The server's threads, in the context of one application.
  *
- * <p>A managed executor gives a task the context of whoever hands it over, and that is often the
- * node. The application's own context is therefore captured once, where the application is known.
+ * <p>A managed executor gives a task the context of its submitter, which is often the node. The
+ * application's context is therefore captured once, on an application thread.
  *
- * @param executor runs tasks
- * @param context runs a task at once in the application's context
- * @param clock the timer, the clock and the threads of connections of the client's own: a server
- *     may end its timers before the application, whose requests would then wait for ever
+ * @param executor the managed executor
+ * @param context runs a task on the calling thread, in the application's context
+ * @param clock the client's own timer, clock and connection threads. A server may stop its timers
+ *     before the application, whose requests would then never time out
  */
 record ManagedThreads(Executor executor, Executor context, ClientThreads clock)
         implements ClientThreads {
 
     /**
-     * The threads and the context of the component that the calling thread runs.
+     * Captures the executor and context of the calling thread's component.
      *
-     * @throws NamingException if the calling thread runs none, or the server has no threads to give
+     * @throws NamingException if the thread runs no component, or the server has no managed
+     *     executor
      */
     static ManagedThreads here() throws NamingException {
         ManagedExecutorService executor =
@@ -54,7 +55,7 @@ record ManagedThreads(Executor executor, Executor context, ClientThreads clock)
         return clock.millis();
     }
 
-    /** Leaves alone what belongs to the server. */
+    /** Closes the client's own threads. The executor belongs to the server. */
     @Override
     public void close() {
         clock.close();

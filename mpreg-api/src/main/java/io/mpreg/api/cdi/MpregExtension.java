@@ -27,9 +27,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Brings MPREG to one application: the injected client, and the methods that its nodes call.
+ * The CDI extension that provides the injected client and registers the annotated methods of one
+ * application. The container loads it as a service; applications do not use it directly.
  *
  * <p><b>Threads.</b> The container calls it on one thread at a time.
+ *
+ * <p><b>Failure.</b> An invalid annotation is a definition error and keeps the application from
+ * starting.
  *
  * @since 0.1
  */
@@ -48,7 +52,7 @@ public class MpregExtension implements Extension {
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean stopped = new AtomicBoolean();
 
-    /** For the container. */
+    /** Creates the extension; called by the container. */
     public MpregExtension() {
         this(Application::here);
     }
@@ -96,7 +100,8 @@ public class MpregExtension implements Extension {
                 .types(MpregClient.class, Object.class)
                 .scope(ApplicationScoped.class)
                 .createWith(context -> client);
-        // Not proxied: a proxy of a class in another module would not see its methods.
+        // Dependent scope, so that the interceptors get the object itself and no proxy from another
+        // class loader.
         discovery
                 .<CacheCalls>addBean()
                 .id(beanId(CacheCalls.class.getName()))
@@ -113,7 +118,10 @@ public class MpregExtension implements Extension {
                 .forEach(text -> discovery.addDefinitionError(new DefinitionException(text)));
     }
 
-    /** The last moment at which the container refuses the application. */
+    /**
+     * Checks the configuration at the last moment at which the container can refuse the
+     * application.
+     */
     void validated(@Observes AfterDeploymentValidation validation) {
         if (isUsed()) {
             Settings.unexpanded(Configuration.of(Application.loaderHere()))
@@ -122,15 +130,18 @@ public class MpregExtension implements Extension {
     }
 
     /**
-     * The id of a bean. An application may see two copies of this class, its own and the server's;
-     * their beans must not share an id, nor the name of the proxy class that is made of it.
+     * Returns a bean id that is unique to this copy of the jar. An application may see its own copy
+     * and the server's. Their beans must differ in id and in the proxy class name derived from it.
      */
     static String beanId(String name) {
         CodeSource source = MpregExtension.class.getProtectionDomain().getCodeSource();
         return source == null ? name : name + " of " + source.getLocation();
     }
 
-    /** Within the application's context, which is the last moment to learn it without a request. */
+    /**
+     * Captures the application's context and registers its methods. This event is the last chance
+     * to get the context without a request.
+     */
     void started(
             @Observes @Initialized(ApplicationScoped.class) Object event, BeanManager manager) {
         if (!started.compareAndSet(false, true) || !isUsed()) {

@@ -8,38 +8,38 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What is wrong with the annotations of an application. <b>Not</b> thread-safe. */
+/** The errors found in the annotations of an application. <b>Not</b> thread-safe. */
 final class Problems {
 
     private final List<String> texts = new ArrayList<>();
 
     /**
-     * Notes a problem.
+     * Records an error.
      *
-     * @param what what is wrong with the method, and what to do
+     * @param what the problem and its remedy
      */
     void add(Class<? extends Annotation> annotation, Method method, String what) {
         add(annotation, name(method), what);
     }
 
     /**
-     * Notes a problem.
+     * Records an error.
      *
-     * @param name what has the annotation, for people
+     * @param name the readable name of the annotated element
      */
     void add(Class<? extends Annotation> annotation, String name, String what) {
         texts.add("@" + annotation.getSimpleName() + " on " + name + ": " + what);
     }
 
-    /** Notes a problem if a check of what an annotation says fails. */
+    /** Records an error if the check throws. */
     void check(Class<? extends Annotation> annotation, Method method, Runnable check) {
         check(annotation, name(method), check);
     }
 
     /**
-     * Notes a problem if a check of what an annotation says fails.
+     * Records an error if the check throws.
      *
-     * @param name what has the annotation, for people
+     * @param name the readable name of the annotated element
      */
     void check(Class<? extends Annotation> annotation, String name, Runnable check) {
         try {
@@ -53,7 +53,7 @@ final class Problems {
         return List.copyOf(texts);
     }
 
-    /** A method as people write it. */
+    /** Returns the readable name of a method. */
     static String name(Method method) {
         return method.getDeclaringClass().getName()
                 + "."

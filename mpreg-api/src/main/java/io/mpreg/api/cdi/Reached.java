@@ -6,15 +6,15 @@ import io.mpreg.api.spi.MpregNode;
 import java.util.Optional;
 
 /**
- * A node that was found.
+ * A node that the application has found.
  *
- * @param client talks to it
- * @param way how
- * @param node the node itself, where the classes are shared
+ * @param client the client of the node
+ * @param way the kind of attachment
+ * @param node the node itself, if the API classes are shared
  */
 record Reached(MpregClient client, Attachment way, Optional<MpregNode> node) {
 
-    /** Whether this is the way to that node, by method calls. */
+    /** Returns whether the client calls the given node directly. */
     boolean leadsTo(Optional<MpregNode> other) {
         return node.isPresent() && other.isPresent() && node.get() == other.get();
     }

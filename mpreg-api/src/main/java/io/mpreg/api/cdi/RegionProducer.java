@@ -12,8 +12,12 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 
 /**
- * Gives cache regions to whoever injects one. Made a bean by the extension; the region's name is no
- * part of the qualifier.
+ * The producer for injection points with {@link Region}. It reads the region's name from the
+ * injection point. {@link MpregExtension} registers it; applications do not use it directly.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.1
  */
 public class RegionProducer {
 

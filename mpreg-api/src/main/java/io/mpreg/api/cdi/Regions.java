@@ -13,13 +13,13 @@ import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.List;
 
-/** The injection points of cache regions that an application has. <b>Not</b> thread-safe. */
+/** The application's injection points with {@link Region}. <b>Not</b> thread-safe. */
 final class Regions {
 
     private final Problems problems = new Problems();
     private boolean used;
 
-    /** Looks at an injection point. */
+    /** Validates an injection point if it has the qualifier. */
     void inspect(InjectionPoint point) {
         if (point.getQualifiers().stream().noneMatch(Region.class::isInstance)) {
             return;
@@ -55,12 +55,11 @@ final class Regions {
                                                 || argument instanceof WildcardType);
     }
 
-    /** Whether there is any. */
     boolean isUsed() {
         return used;
     }
 
-    /** What is wrong with the injection points, for people. */
+    /** Returns the definition errors. */
     List<String> problems() {
         return problems.texts();
     }

@@ -7,9 +7,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives calls a request context of their own, unless they have one.
+ * Activates a request context around calls that have none.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class RequestScope {
 
@@ -21,7 +21,6 @@ final class RequestScope {
         this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
     }
 
-    /** Calls within a request context. */
     @Nullable Object call(Callable<?> call) throws Exception {
         RequestContextController request =
                 (RequestContextController)

@@ -7,9 +7,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Counts the calls of an application's methods that run, and ends taking new ones.
+ * Counts the calls of annotated methods in flight, and refuses new ones once the application stops.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class Running {
 
@@ -18,7 +18,7 @@ final class Running {
     private final Condition idle = lock.newCondition();
     private volatile boolean stopping;
 
-    /** Counts a call that begins; false if none may begin any more. */
+    /** Counts a new call; returns false if the application is stopping. */
     boolean enter() {
         calls.incrementAndGet();
         if (stopping) {
@@ -28,7 +28,7 @@ final class Running {
         return true;
     }
 
-    /** Counts a call that ended. */
+    /** Counts the end of a call. */
     void leave() {
         if (calls.decrementAndGet() == 0 && stopping) {
             lock.lock();
@@ -40,12 +40,12 @@ final class Running {
         }
     }
 
-    /** Lets no call begin from now on. */
+    /** Refuses all further calls. */
     void stop() {
         stopping = true;
     }
 
-    /** Waits for the calls that run, and says how many still do. */
+    /** Waits for the calls in flight, and returns the number still running. */
     int await(Duration limit) {
         long left = Millis.bounded(limit).toNanos();
         lock.lock();

@@ -8,18 +8,17 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * A file that holds a secret and nothing else. It is read whenever the secret is needed, so that it
- * may be exchanged.
+ * A file that holds one secret. It is read on every use, so the secret can be rotated.
  *
- * @param key the configuration key that names it
- * @param path where it is
+ * @param key the configuration key that names the file
+ * @param path the path of the file
  */
 record SecretFile(String key, String path) {
 
     /**
-     * What it holds now, without white space around it.
+     * Returns the current content without surrounding white space.
      *
-     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if it cannot be read
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if the file cannot be read
      */
     String text() {
         try {

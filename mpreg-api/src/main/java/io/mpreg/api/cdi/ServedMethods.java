@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The annotated methods of an application: found while the container starts, registered when it has
- * started, taken back when it stops.
+ * The annotated methods of an application. They are collected while the container starts,
+ * registered once it has started, and unregistered when it stops.
  *
  * <p><b>Threads.</b> The container calls it on one thread at a time.
  */
@@ -35,10 +35,10 @@ final class ServedMethods {
 
     private static final System.Logger LOG = System.getLogger(ServedMethods.class.getName());
 
-    /** How long the end of an application waits for its methods that run. */
+    /** Time that a stopping application waits for calls in flight. */
     private static final Duration LONGEST_STOP = Duration.ofSeconds(10);
 
-    /** Where names begin that belong to the node. */
+    /** Prefix of the function names reserved for the node. */
     private static final String CONTROL = "mpreg.";
 
     private final List<ServedMethod> found = new ArrayList<>();
@@ -49,12 +49,12 @@ final class ServedMethods {
     private final List<Standing<?>> receivers = new ArrayList<>();
     private final List<Standing<?>> consumers = new ArrayList<>();
 
-    /** Looks at the methods of a bean. */
+    /** Collects and validates the annotated methods of a bean. */
     void inspect(Bean<?> bean, AnnotatedType<?> type) {
         for (AnnotatedMethod<?> annotated : type.getMethods()) {
             Method method = annotated.getJavaMember();
             if (method.isBridge()) {
-                // The compiler copies annotations to what it makes for generic interfaces.
+                // The compiler copies annotations to bridge methods.
                 continue;
             }
             int before = found.size();
@@ -169,9 +169,9 @@ final class ServedMethods {
     }
 
     /**
-     * Looks at an observer method.
+     * Collects and validates an observer method if it has {@link OnTopic}.
      *
-     * @param name the method for people
+     * @param name the readable name of the method
      */
     void inspect(ObserverMethod<?> observer, String name) {
         TopicObserver.of(observer)
@@ -185,7 +185,7 @@ final class ServedMethods {
                         });
     }
 
-    /** What is wrong with the annotations, for people. */
+    /** Returns the definition errors. */
     List<String> problems() {
         return problems.texts();
     }
@@ -194,7 +194,7 @@ final class ServedMethods {
         return found.isEmpty() && observers.isEmpty();
     }
 
-    /** Registers them, now or as soon as there is a node. */
+    /** Registers the methods as soon as there is a node. */
     void start(BeanManager manager, LateNode node) {
         RequestScope requests = new RequestScope(manager);
         observers.forEach(observer -> receivers.add(observer.standing(requests, running)));
@@ -212,11 +212,11 @@ final class ServedMethods {
     }
 
     /**
-     * Takes nothing new, waits for what runs, takes everything back. Consumers go last: with them
-     * their unsettled deliveries return to the queues.
+     * Refuses new calls, waits for calls in flight, and unregisters the methods. Consumers close
+     * last, after the calls in flight have settled their deliveries.
      *
-     * <p>Nothing is asked over a connection: the node may be about to stop as well, and everything
-     * goes with the connection.
+     * <p>No request is sent over a connection: the node may be stopping too, and registrations end
+     * with the connection.
      */
     void stop(LateNode node) {
         running.stop();

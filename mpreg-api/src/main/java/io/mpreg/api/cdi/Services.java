@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The interfaces of functions that an application has injected.
+ * The application's injection points with {@link MpregService}, and their proxies.
  *
- * <p><b>Threads.</b> Filled by one thread while the container starts, read by any number after.
+ * <p><b>Threads.</b> Filled by one thread while the container starts; safe to read afterwards.
  */
 final class Services {
 
@@ -37,7 +37,7 @@ final class Services {
 
     private record Wanted(Class<?> api, MpregService settings) {}
 
-    /** Looks at an injection point. */
+    /** Collects and validates an injection point if it has the qualifier. */
     void inspect(InjectionPoint point) {
         settings(point).ifPresent(settings -> want(point, settings));
     }
@@ -59,7 +59,7 @@ final class Services {
         }
     }
 
-    /** What a dynamic injection point gives. */
+    /** Returns the injected type, unwrapping {@code Instance} and {@code Provider}. */
     static Type injected(Type type) {
         return type instanceof ParameterizedType generic
                         && (generic.getRawType() == Instance.class
@@ -68,7 +68,7 @@ final class Services {
                 : type;
     }
 
-    /** Makes them beans; what an injection point says beside the type is no part of the bean. */
+    /** Adds one bean for each interface. The bean reads its settings from the injection point. */
     void beans(AfterBeanDiscovery discovery) {
         for (Class<?> api : apis) {
             discovery
@@ -87,12 +87,11 @@ final class Services {
                 new Wanted(api, settings), w -> MpregServices.proxy(client, api, settings));
     }
 
-    /** Whether there is none. */
     boolean isEmpty() {
         return apis.isEmpty();
     }
 
-    /** What is wrong with the injection points, for people. */
+    /** Returns the definition errors. */
     List<String> problems() {
         return List.copyOf(problems);
     }

@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * How an application wants to reach its node.
+ * The {@code mpreg.client.*} settings of an application.
  *
- * @param remote where to connect to; empty for a node in this JVM
- * @param patience how long an operation waits for a node
+ * @param remote the connection options; empty for a node in this JVM
+ * @param patience the time that an operation waits for a node
  */
 record Settings(Optional<RemoteOptions> remote, Duration patience) {
 
@@ -30,7 +30,7 @@ record Settings(Optional<RemoteOptions> remote, Duration patience) {
     static final String TIMEOUT = "mpreg.client.timeout";
     static final String PATIENCE = "mpreg.client.patience";
 
-    /** Every key of a client. */
+    /** All configuration keys of a client. */
     static final KnownKeys KEYS =
             new KnownKeys(
                     "mpreg.client.",
@@ -46,7 +46,6 @@ record Settings(Optional<RemoteOptions> remote, Duration patience) {
                             KeyStores.OWN,
                             KeyStores.OWN_PASSWORD));
 
-    /** What operations wait for a node unless it is set. */
     static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -54,8 +53,8 @@ record Settings(Optional<RemoteOptions> remote, Duration patience) {
     /**
      * Reads the settings.
      *
-     * @param source the value of a key, if it is set
-     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} with every problem there is
+     * @param source returns the value of a key, if it is set
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} with a list of all problems
      */
     static Settings read(Function<String, Optional<String>> source) {
         Reading reading = new Reading(source);
@@ -72,7 +71,7 @@ record Settings(Optional<RemoteOptions> remote, Duration patience) {
         return new Settings(remote, patience);
     }
 
-    /** The keys whose values have expressions that cannot be expanded, each as its refusal. */
+    /** Returns one error for each key whose value has an expression that cannot be expanded. */
     static List<MpregConfigException> unexpanded(Function<String, Optional<String>> source) {
         List<MpregConfigException> refusals = new ArrayList<>();
         for (String key : KEYS.keys()) {
@@ -85,7 +84,7 @@ record Settings(Optional<RemoteOptions> remote, Duration patience) {
         return refusals;
     }
 
-    /** One reading, with what is wrong. <b>Not</b> thread-safe. */
+    /** Parses the keys and collects their problems. <b>Not</b> thread-safe. */
     private static final class Reading {
 
         private final Function<String, Optional<String>> source;

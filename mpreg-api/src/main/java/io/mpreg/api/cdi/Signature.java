@@ -21,7 +21,7 @@ import java.util.Set;
  * The parameters of an annotated method.
  *
  * @param method the method
- * @param payloads the parameters that take a part of what comes
+ * @param payloads the parameters that receive an argument or a payload
  */
 record Signature(Method method, List<Payload> payloads) {
 
@@ -29,16 +29,19 @@ record Signature(Method method, List<Payload> payloads) {
             Set.of(RpcContext.class, Message.class, Delivery.class, MpregClient.class);
 
     /**
-     * A parameter that takes a part of what comes.
+     * A parameter that receives an argument or a payload.
      *
      * @param position its position among all parameters
      * @param name its name
-     * @param type what is converted to
-     * @param whole whether it gets the whole message or delivery, whose payload is converted
+     * @param type the type to convert to
+     * @param whole whether it receives the whole message or delivery around the converted payload
      */
     record Payload(int position, String name, Type type, boolean whole) {}
 
-    /** The parameters of a function; those of type {@link RpcContext} get the invocation. */
+    /**
+     * Validates the parameters of a function. A parameter of type {@link RpcContext} receives the
+     * invocation.
+     */
     static Optional<Signature> ofFunction(
             Class<? extends Annotation> annotation, Method method, Problems problems) {
         int before = problems.texts().size();
@@ -67,9 +70,9 @@ record Signature(Method method, List<Payload> payloads) {
     }
 
     /**
-     * The one parameter of a receiver.
+     * Validates the single parameter of a subscriber or consumer.
      *
-     * @param envelope the type by which it gets all of what comes, not the payload only
+     * @param envelope the parameter type that receives the whole message or delivery
      */
     static Optional<Signature> ofReceiver(
             Class<? extends Annotation> annotation,
@@ -102,7 +105,7 @@ record Signature(Method method, List<Payload> payloads) {
                                 List.of(new Payload(0, parameter.getName(), inner, whole))));
     }
 
-    /** Whether one map takes all that comes by name. */
+    /** Returns whether a single map receives all named arguments. */
     boolean takesAll() {
         return takesAll(payloads);
     }
@@ -150,7 +153,7 @@ record Signature(Method method, List<Payload> payloads) {
         }
     }
 
-    /** What an envelope holds. */
+    /** Returns the payload type of a message or delivery type. */
     static Type argument(Type envelope) {
         if (!(envelope instanceof ParameterizedType generic)) {
             return Object.class;

@@ -16,10 +16,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something registered that stays in place when its node is replaced.
+ * A function, subscription or consumer that is registered again when its node is replaced.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Closing waits a short time for a
- * registering that is under way; if that takes longer, it is taken back when it is done.
+ * <p><b>Threads.</b> Thread-safe. Closing waits briefly for a registration in flight. If that takes
+ * longer, the registering thread closes it afterwards.
  */
 final class Standing<R extends Registration> {
 
@@ -36,8 +36,9 @@ final class Standing<R extends Registration> {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     /**
-     * @param what for people, such as {@code subscription to orders.#}
-     * @param making puts it in place
+     * Creates a registration that no node has yet.
+     *
+     * @param what a description for the log, such as {@code subscription to orders.#}
      */
     Standing(String what, Making<R> making) {
         this.what = what;
@@ -49,9 +50,9 @@ final class Standing<R extends Registration> {
     interface Making<R> {
 
         /**
-         * Registers.
+         * Registers with the client's node.
          *
-         * @param id the id it had with another node, which it shall keep
+         * @param id the id at the previous node, which must be reused
          */
         R make(MpregClient client, Optional<String> id);
     }
@@ -71,12 +72,11 @@ final class Standing<R extends Registration> {
         return now != null && now.at() == node;
     }
 
-    /** The id under which it is registered. */
     String id() {
         return current().id();
     }
 
-    /** The registration as it is at present. */
+    /** Returns the registration at the most recent node. */
     R current() {
         Placed<R> now = placed;
         if (now == null) {
@@ -86,10 +86,11 @@ final class Standing<R extends Registration> {
     }
 
     /**
-     * Registers with that node, unless it is registered there.
+     * Registers with a node, unless that is done already.
      *
-     * @param isCurrent whether a node is still the one to register with; a caller may come late
-     * @return false if it is not
+     * @param isCurrent tests whether the node is still current, because a slow caller may bring a
+     *     replaced one
+     * @return false if the node is no longer current
      */
     boolean place(Reached node, Predicate<Reached> isCurrent) {
         placing.lock();
@@ -121,7 +122,9 @@ final class Standing<R extends Registration> {
         }
     }
 
-    /* A subscription or consumer whose node goes ends normally, and has its place at the next one. */
+    /*
+     * Closes this registration if the node has ended it with a failure. A stopping node ends it normally, and the next node gets it again.
+     */
     private void endedAt(R made, @Nullable Throwable why) {
         Placed<R> now = placed;
         if (why != null
@@ -133,16 +136,16 @@ final class Standing<R extends Registration> {
         }
     }
 
-    /** Completes when it was taken back; fails if its node has ended it by itself. */
+    /** Returns a stage that completes on close, and fails if the node ends the registration. */
     CompletionStage<Void> ended() {
         return ended;
     }
 
     /**
-     * Takes it back.
+     * Ends the registration.
      *
-     * @param closing closes, and says whether there was something to close
-     * @return what closing said; false if it was taken back before
+     * @param closing closes the node's registration and returns whether it was open
+     * @return the result of {@code closing}; false if the registration had ended already
      */
     boolean end(Predicate<R> closing) {
         if (!open.compareAndSet(true, false)) {
@@ -160,7 +163,10 @@ final class Standing<R extends Registration> {
         }
     }
 
-    /** Bounded, because registering may wait for a listener that takes this back. */
+    /**
+     * Waits for a registration in flight. The wait is bounded, because registering may itself wait
+     * for the listener that is closing.
+     */
     private boolean awaitPlacing() {
         boolean settled = false;
         try {
@@ -168,17 +174,17 @@ final class Standing<R extends Registration> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        // It may also be a listener that is called while it is registered, on the same thread.
+        // A listener may also close from within the registering call, on the same thread.
         abandoned = !settled || placing.getHoldCount() > 1;
         return settled;
     }
 
-    /** Leaves it to the connection that it goes with; it is not placed again. */
+    /** Stops tracking without a request to the node. The registration ends with its connection. */
     void leave() {
         end(registration -> true);
     }
 
-    /** Takes it back, whatever becomes of it. */
+    /** Ends the registration and ignores failures. */
     void close() {
         end(
                 registration -> {

@@ -11,9 +11,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Everything that an application has registered.
+ * All registrations of an application, and the retries of failed ones.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class Standings {
 
@@ -44,7 +44,7 @@ final class Standings {
         all.remove(standing);
     }
 
-    /** Puts in place what is not, and tries again later what that fails for. */
+    /** Makes the registrations that the node lacks, and schedules a retry if one fails. */
     void place(Reached at) {
         boolean complete = true;
         for (Standing<?> standing : all) {
@@ -52,7 +52,7 @@ final class Standings {
                 standing.place(at, node::isCurrent);
                 told.remove(standing.what());
             } catch (MpregUnavailableException e) {
-                // Each of the others would wait for the node as long as this one did.
+                // Each remaining registration would wait just as long for the node.
                 complete = false;
                 tell(standing, e);
                 break;
@@ -76,7 +76,7 @@ final class Standings {
         node.look();
     }
 
-    /** Whether the same node would say the same again. */
+    /** Returns whether a retry at the same node would fail again. */
     private static boolean isFinal(RuntimeException failure) {
         return failure instanceof MpregException known && known.code() == ErrorCode.BAD_REQUEST;
     }
@@ -97,9 +97,9 @@ final class Standings {
     }
 
     /**
-     * Ends all of them.
+     * Ends all registrations.
      *
-     * @param byConnection whether they go with a connection, which need not be asked for each
+     * @param byConnection whether they end with a connection and need no request each
      */
     void close(boolean byConnection) {
         closed = true;

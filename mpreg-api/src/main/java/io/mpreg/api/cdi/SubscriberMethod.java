@@ -7,7 +7,7 @@ import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.enterprise.inject.spi.Bean;
 
-/** A method that is a subscriber. */
+/** A method with {@link MpregSubscribe}. */
 record SubscriberMethod(Bean<?> bean, Signature signature, MpregSubscribe annotation)
         implements ServedMethod {
 

@@ -11,12 +11,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method of a bean, ready to be called. The bean is created with the first call; one without a
- * scope of its own lives as long as this does.
+ * Calls a bean method within a request context. The first call creates the bean; a dependent bean
+ * lives until this invoker is closed.
  *
- * <p>Each call has a request context.
- *
- * <p><b>Threads.</b> Safe for use by any number of threads, if the bean is.
+ * <p><b>Threads.</b> Thread-safe if the bean is.
  */
 final class Target implements AutoCloseable {
 
@@ -31,7 +29,7 @@ final class Target implements AutoCloseable {
     private @Nullable CreationalContext<?> context;
     private volatile @Nullable Object instance;
 
-    /** The class loader that was seen to see the bean, which is the same for most calls. */
+    /** The last class loader known to see the bean class. Most calls have the same one. */
     private volatile @Nullable ClassLoader seeing;
 
     private Target(
@@ -48,7 +46,7 @@ final class Target implements AutoCloseable {
     }
 
     /**
-     * A method of a bean as its callers see it.
+     * Creates the invoker of a method.
      *
      * @return empty if none of the bean's types has the method
      */
@@ -58,7 +56,9 @@ final class Target implements AutoCloseable {
                 .map(seen -> new Target(manager, bean, seen.getDeclaringClass(), seen, requests));
     }
 
-    /** The method by which others call it; of an EJB this may be one of an interface. */
+    /**
+     * Returns the method as the bean's clients see it. For an EJB this may be an interface method.
+     */
     static Optional<Method> view(Bean<?> bean, Method method) {
         if (bean.getTypes().contains(method.getDeclaringClass())
                 || bean.getTypes().contains(bean.getBeanClass())) {
@@ -78,7 +78,7 @@ final class Target implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Calls the method; what it throws is thrown as it is. */
+    /** Calls the method and rethrows its exception unwrapped. */
     @Nullable Object call(@Nullable Object... arguments) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -97,7 +97,7 @@ final class Target implements AutoCloseable {
         }
     }
 
-    /** Whether this is the class loader of the bean's module, or of one that sees it. */
+    /** Returns whether the class loader sees the bean class. */
     private boolean sees(@Nullable ClassLoader loader) {
         if (loader == null) {
             return false;
@@ -145,7 +145,7 @@ final class Target implements AutoCloseable {
                         .orElse(view);
     }
 
-    /** An EJB wraps what its method threw. */
+    /** Removes the wrappers that the EJB container puts around an exception. */
     private static Exception thrown(Throwable failure) {
         Throwable cause = failure;
         while (cause.getClass().getName().equals(EJB_EXCEPTION) && cause.getCause() != null) {
@@ -157,7 +157,7 @@ final class Target implements AutoCloseable {
         return (Exception) cause;
     }
 
-    /** Ends an instance that has no scope of its own. */
+    /** Destroys the instance of a dependent bean. */
     @Override
     public void close() {
         lock.lock();

@@ -15,18 +15,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An observer method that hears messages.
+ * An observer method with {@link OnTopic}.
  *
  * @param observer the method
- * @param annotation the pattern
- * @param type what payloads are converted to
- * @param whole whether it observes messages, not payloads
+ * @param annotation the annotation with the pattern
+ * @param type the type that payloads are converted to
+ * @param whole whether it observes whole messages instead of payloads
  */
 record TopicObserver(
         ObserverMethod<Object> observer, OnTopic annotation, Type type, boolean whole) {
 
-    /** The observer, if its event has the annotation. */
-    @SuppressWarnings("unchecked") // it is called with what its type says
+    /** Wraps an observer if its event parameter has the annotation. */
+    @SuppressWarnings("unchecked") // events are converted to the observed type
     static Optional<TopicObserver> of(ObserverMethod<?> observer) {
         return observer.getObservedQualifiers().stream()
                 .filter(OnTopic.class::isInstance)
@@ -44,7 +44,6 @@ record TopicObserver(
                         });
     }
 
-    /** What registers it. */
     Standing<Subscription> standing(RequestScope requests, Running running) {
         return LateTopics.standing(
                 SubscriptionSpec.of(annotation.value()),

@@ -11,15 +11,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from a value to something that it holds: record components, getters, map keys, list
- * positions. What is null leads to null.
+ * A path into a value through record components, getters, map keys and list positions. A null on
+ * the path gives null.
  *
- * @param source the text it was written as
+ * @param source the original text
  * @param steps the names, in order
  */
 record ValuePath(String source, List<String> steps) {
 
-    /** Refuses a first step that the type surely does not have. */
+    /** Refuses a step that the declared types rule out. */
     void check(Class<?> type) {
         Class<?> at = type;
         for (String step : steps) {
@@ -37,7 +37,7 @@ record ValuePath(String source, List<String> steps) {
         }
     }
 
-    /** What the value holds there. */
+    /** Returns the value at this path. */
     @Nullable Object of(@Nullable Object value) {
         Object at = value;
         for (String step : steps) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ways to a node, in the order in which they are tried: the configured address, the registry in
- * the same classes, the bridge. <b>Not</b> thread-safe.
+ * Finds a node. It tries the configured address, then the registry of the shared API classes, then
+ * the bridge. <b>Not</b> thread-safe.
  */
 final class Ways implements AutoCloseable {
 
@@ -27,7 +27,7 @@ final class Ways implements AutoCloseable {
         this.application = application;
     }
 
-    /** A way that is open now. */
+    /** Attaches to a node, if there is one now. */
     Optional<Reached> find() {
         Optional<RemoteOptions> remote = application.settings().remote();
         if (remote.isPresent()) {
@@ -64,7 +64,8 @@ final class Ways implements AutoCloseable {
     private Optional<Reached> bridged() {
         Optional<String> theirs = Bridge.isThere() ? Bridge.classLoader() : Optional.empty();
         if (theirs.isEmpty() || theirs.get().equals(ours())) {
-            // Nothing, or a node with these very classes that is about to enter the registry.
+            // There is no node, or the node shares these classes and is about to enter the
+            // registry.
             return Optional.empty();
         }
         LOG.log(
@@ -97,7 +98,7 @@ final class Ways implements AutoCloseable {
         return String.valueOf(Bridge.class.getClassLoader());
     }
 
-    /** What was looked at in vain, for people. */
+    /** Describes the failed search for an error message. */
     static String lookedAt() {
         return Settings.URL
                 + " is not set, no node shares the API classes of "

@@ -1,7 +1,7 @@
 /**
- * The injected client, and the methods of beans that a node calls. Applications use it by injection
- * and annotation only; {@link io.mpreg.api.cdi.Literals} is for those who need annotations as
- * objects.
+ * The CDI integration: the injected client, annotated methods and cache interceptors. The container
+ * loads it; applications call only {@link io.mpreg.api.cdi.Literals}, and the subpackages are
+ * internal. Start at {@link io.mpreg.api.cdi.MpregExtension}.
  */
 @NullMarked
 package io.mpreg.api.cdi;

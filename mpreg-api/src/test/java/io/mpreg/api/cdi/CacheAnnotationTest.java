@@ -31,13 +31,10 @@ class CacheAnnotationTest {
         node.close();
     }
 
-    /** A value of a user's own. */
     public record Price(String article, double amount) {}
 
-    /** Somebody who buys. */
     public record Customer(String id) {}
 
-    /** What somebody buys. */
     public static class Order {
         private final Customer customer;
 
@@ -50,7 +47,7 @@ class CacheAnnotationTest {
         }
     }
 
-    /** A bean whose results are kept. */
+    /** A bean with cached methods. */
     @ApplicationScoped
     public static class Prices {
 
@@ -354,7 +351,6 @@ class CacheAnnotationTest {
                 .hasMessageContaining("should be CacheClient or an MpregCache with the types");
     }
 
-    /** Keys that cannot be. */
     @ApplicationScoped
     public static class WrongKey {
         @MpregCached(region = "r", key = "{order.customer.name}")
@@ -363,7 +359,6 @@ class CacheAnnotationTest {
         }
     }
 
-    /** Keys that cannot be. */
     @ApplicationScoped
     public static class UnknownParameter {
         @MpregCached(region = "r", key = "{nobody}")
@@ -372,7 +367,6 @@ class CacheAnnotationTest {
         }
     }
 
-    /** A time that cannot be. */
     @ApplicationScoped
     public static class WrongTime {
         @MpregCached(region = "r", key = "a", ttl = "soon")
@@ -381,28 +375,24 @@ class CacheAnnotationTest {
         }
     }
 
-    /** Nothing to keep. */
     @ApplicationScoped
     public static class Nothing {
         @MpregCached(region = "r", key = "a")
         public void get() {}
     }
 
-    /** No key. */
     @ApplicationScoped
     public static class NoKey {
         @MpregInvalidate(region = "r")
         public void drop() {}
     }
 
-    /** Nobody can call it from outside. */
     @ApplicationScoped
     public static class Hidden {
         @MpregInvalidate(region = "r", key = "{x")
         private void drop() {}
     }
 
-    /** A brace too few. */
     @ApplicationScoped
     public static class Open {
         @MpregInvalidate(region = "r", key = "{x")

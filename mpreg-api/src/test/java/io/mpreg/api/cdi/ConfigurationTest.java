@@ -12,7 +12,7 @@ import java.util.Map;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 
-/** A key that is set is never taken for one that is not. */
+/** A key that is set is never treated as missing. */
 class ConfigurationTest {
 
     private static Configuration of(Map<String, String> written) {

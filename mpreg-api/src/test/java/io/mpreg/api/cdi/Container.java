@@ -7,22 +7,19 @@ import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.util.Map;
 import java.util.Optional;
 
-/** CDI containers as a server has them for an application. */
+/** Starts Java SE containers with the extension. */
 final class Container {
 
     private Container() {}
 
-    /** A container of these beans and the extension. */
     static SeContainer of(Class<?>... beans) {
         return of(Map.of(), beans);
     }
 
-    /** A container of these beans and the extension, with settings. */
     static SeContainer of(Map<String, String> settings, Class<?>... beans) {
         return of(new MpregExtension(() -> application(settings)), beans);
     }
 
-    /** A container of these beans and that extension. */
     static SeContainer of(MpregExtension extension, Class<?>... beans) {
         return SeContainerInitializer.newInstance()
                 .disableDiscovery()

@@ -39,7 +39,6 @@ class DefinitionTest {
                 .hasMessageContaining(bean.getName() + ".");
     }
 
-    /** A static method. */
     @ApplicationScoped
     public static class Static {
         @MpregFunction("f")
@@ -55,7 +54,6 @@ class DefinitionTest {
                 .hasMessageContaining("f(): it is static; make it a method of the bean");
     }
 
-    /** A private method. */
     @ApplicationScoped
     public static class Private {
         @MpregSubscribe("a")
@@ -69,7 +67,6 @@ class DefinitionTest {
                 .hasMessageContaining("heard(String): it is private; make it public");
     }
 
-    /** A receiver of two payloads. */
     @ApplicationScoped
     public static class Two {
         @MpregSubscribe("a")
@@ -83,7 +80,6 @@ class DefinitionTest {
                 .hasMessageContaining("a Message of it");
     }
 
-    /** A receiver of nothing. */
     @ApplicationScoped
     public static class None {
         @MpregConsumer(queue = "q")
@@ -110,7 +106,6 @@ class DefinitionTest {
                 .hasMessageContaining("parameter 'delivery' cannot be a Delivery here; remove it");
     }
 
-    /** A function that wants what only a receiver gets. */
     @ApplicationScoped
     public static class WithMessage {
         @MpregFunction("f")
@@ -129,13 +124,11 @@ class DefinitionTest {
                                         .contains("remove it and inject it instead"));
     }
 
-    /** A method whose parameter has no type of its own. */
     public abstract static class Generic<T> {
         @MpregSubscribe("a")
         public void heard(T payload) {}
     }
 
-    /** A bean that inherits one. */
     @ApplicationScoped
     public static class Inherits extends Generic<String> {}
 
@@ -146,7 +139,6 @@ class DefinitionTest {
                 .hasMessageContaining("override the method with a real type");
     }
 
-    /** A subscriber to nothing. */
     @ApplicationScoped
     public static class NoPattern {
         @MpregSubscribe({})
@@ -158,7 +150,6 @@ class DefinitionTest {
         assertRefused(NoPattern.class).hasMessageContaining("it names no pattern; add one");
     }
 
-    /** A function whose results hold for an unknown time. */
     @ApplicationScoped
     public static class Soon {
         @MpregFunction(value = "f", cacheFor = "soon")
@@ -172,7 +163,6 @@ class DefinitionTest {
         assertRefused(Soon.class).hasMessageContaining("cacheFor is 'soon', should be a duration");
     }
 
-    /** A consumer that does nothing at a time. */
     @ApplicationScoped
     public static class NoConcurrency {
         @MpregConsumer(queue = "q", concurrency = 0)
@@ -185,7 +175,7 @@ class DefinitionTest {
                 .hasMessageContaining("concurrency is 0, should be at least 1");
     }
 
-    /** Methods whose annotations say what no node takes. */
+    /** Methods with annotation values that every node refuses. */
     @ApplicationScoped
     public static class NoNames {
         @MpregSubscribe({"orders.#", "orders..placed"})
@@ -220,7 +210,7 @@ class DefinitionTest {
         public void invalidate() {}
     }
 
-    /** Injection points whose annotations say what no node takes. */
+    /** Injection points with annotation values that every node refuses. */
     @ApplicationScoped
     public static class NoInjections {
         @Inject

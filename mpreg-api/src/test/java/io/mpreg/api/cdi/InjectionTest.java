@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 class InjectionTest {
 
-    /** A bean as users write them. */
     @ApplicationScoped
     static class Orders {
         @Inject MpregClient mpreg;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key store gives what it is for, or is refused with the reason. */
+/** A key store is either usable or refused with the reason. */
 class KeyStoresTest {
 
     @TempDir static Path folder;

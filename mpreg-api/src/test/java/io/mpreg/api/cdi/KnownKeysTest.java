@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A misspelt key is told from one that acts, however it is set. */
+/** Misspelt keys are detected, whichever source sets them. */
 class KnownKeysTest {
 
     private final KnownKeys keys =

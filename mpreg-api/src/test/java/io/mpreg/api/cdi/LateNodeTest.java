@@ -20,10 +20,9 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the client of an application does, step by step. */
+/** Registration and retries, with threads and time under the test's control. */
 class LateNodeTest {
 
-    /** Threads and time in the hands of the test. */
     private static final class ByHand implements ClientThreads {
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private final Deque<Runnable> later = new ArrayDeque<>();

@@ -23,7 +23,7 @@ final class MemoryCache {
     final Map<String, PutOptions> options = new TreeMap<>();
     private final String region;
 
-    /** How often something was invalidated. */
+    /** Number of invalidations so far. */
     private int generation;
 
     MemoryCache(String region) {
@@ -34,7 +34,7 @@ final class MemoryCache {
         return new Client(codec);
     }
 
-    /** The part of a client that there is. */
+    /** The client methods that the tests need. */
     private final class Client {
         private final ValueCodec codec;
 

@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A node that keeps what is registered with it, and does its work on the calling thread. */
+/** A fake node that records registrations and works on the calling thread. */
 final class MemoryNode implements MpregNode, AutoCloseable {
 
     private static final long PATIENCE_S = 20;
@@ -38,7 +38,7 @@ final class MemoryNode implements MpregNode, AutoCloseable {
         this.name = name;
     }
 
-    /** A node that can be found. */
+    /** Creates a node and publishes it in the registry. */
     static MemoryNode published(String name) {
         MemoryNode node = new MemoryNode(name);
         NodeRegistry.publish(node);
@@ -50,7 +50,7 @@ final class MemoryNode implements MpregNode, AutoCloseable {
         NodeRegistry.withdraw(this);
     }
 
-    /** Waits until something is registered, and says what. */
+    /** Waits for the next registration and returns its description. */
     String awaitRegistration() throws InterruptedException {
         String what = arrivals.poll(PATIENCE_S, TimeUnit.SECONDS);
         if (what == null) {
@@ -59,7 +59,7 @@ final class MemoryNode implements MpregNode, AutoCloseable {
         return what;
     }
 
-    /** Waits until something is taken back, and says what. */
+    /** Waits until a registration is closed and returns its description. */
     String awaitRemoval() throws InterruptedException {
         String what = departures.poll(PATIENCE_S, TimeUnit.SECONDS);
         if (what == null) {
@@ -108,7 +108,7 @@ final class MemoryNode implements MpregNode, AutoCloseable {
         throw new UnsupportedOperationException();
     }
 
-    /** What a client of this node can do. */
+    /** The client methods that the tests need. */
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

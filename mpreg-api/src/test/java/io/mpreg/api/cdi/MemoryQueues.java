@@ -54,7 +54,7 @@ final class MemoryQueues {
                 .orElseThrow();
     }
 
-    /** Waits for the next settlement and says which it was. */
+    /** Waits for the next settlement and returns its description. */
     String awaitSettlement() throws InterruptedException {
         String next = settled.poll(20, TimeUnit.SECONDS);
         if (next == null) {
@@ -175,7 +175,7 @@ final class MemoryQueues {
         }
     }
 
-    /** The part of a client that there is. */
+    /** The client methods that the tests need. */
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

@@ -42,7 +42,7 @@ final class MemoryRpc {
         return functions.get(function).spec();
     }
 
-    /** Calls with values as a remote caller has them. */
+    /** Calls a function with encoded arguments, as a remote caller does. */
     Value call(String function, ValueCodec codec, List<?> args, Map<String, ?> kwargs) {
         Filed filed = functions.get(function);
         if (filed == null) {
@@ -87,7 +87,7 @@ final class MemoryRpc {
         }
     }
 
-    /** The part of an invocation that there is. */
+    /** The context methods that the tests need. */
     private record Context(String function, List<Value> args, Map<String, Value> kwargs) {
 
         <T> T arg(int index, Type type) {
@@ -103,7 +103,7 @@ final class MemoryRpc {
         }
     }
 
-    /** The part of a client that there is. */
+    /** The client methods that the tests need. */
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

@@ -36,7 +36,7 @@ final class MemoryTopics {
         return new Client(codec, context);
     }
 
-    /** The settings with which a pattern was subscribed to. */
+    /** Returns the options of the subscription to a pattern. */
     SubscriptionSpec spec(String pattern) {
         return filed.stream()
                 .map(Filed::spec)
@@ -81,7 +81,7 @@ final class MemoryTopics {
             Executor context,
             CompletableFuture<Void> ended) {}
 
-    /** The part of a client that there is. */
+    /** The client methods that the tests need. */
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

@@ -5,12 +5,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 
-/** Interfaces of which a test needs a part only. */
+/** Partial implementations of interfaces. */
 final class Partial {
 
     private Partial() {}
 
-    /** An instance whose methods are those of an object; others are not supported. */
+    /**
+     * Returns a proxy that forwards to the matching methods of an object and supports no others.
+     */
     static <T> T of(Class<T> type, Object part) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> {

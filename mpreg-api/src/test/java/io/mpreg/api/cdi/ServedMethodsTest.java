@@ -47,7 +47,6 @@ class ServedMethodsTest {
         node.close();
     }
 
-    /** A value of a user's own. */
     public record Line(String article, double price) {}
 
     /** Functions of many kinds. */
@@ -339,7 +338,6 @@ class ServedMethodsTest {
         assertThat(node.registered()).isEmpty();
     }
 
-    /** A bean that looks at its surroundings. */
     @ApplicationScoped
     public static class Surrounded {
         @MpregFunction("sees")
@@ -364,12 +362,11 @@ class ServedMethodsTest {
         }
     }
 
-    /** What some bean implements. */
     public interface Listening<T> {
         void heard(T what);
     }
 
-    /** A bean for which the compiler makes a second method. */
+    /** A bean with a bridge method. */
     @ApplicationScoped
     public static class Bridged implements Listening<Line> {
         private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -395,7 +392,6 @@ class ServedMethodsTest {
         }
     }
 
-    /** Something of one call. */
     @RequestScoped
     public static class OfOneCall {
         private int calls;
@@ -405,7 +401,6 @@ class ServedMethodsTest {
         }
     }
 
-    /** A bean without a scope of its own. */
     @Dependent
     public static class Counter {
 

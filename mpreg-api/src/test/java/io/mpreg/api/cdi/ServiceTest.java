@@ -29,7 +29,6 @@ class ServiceTest {
         node.close();
     }
 
-    /** A value of a user's own. */
     public record Price(String article, double amount) {}
 
     /** The functions as their callers see them. */
@@ -87,7 +86,6 @@ class ServiceTest {
         }
     }
 
-    /** Who calls. */
     @ApplicationScoped
     public static class Caller {
         @Inject
@@ -164,7 +162,7 @@ class ServiceTest {
         String get();
     }
 
-    /** An interface whose default method nobody outside may call. */
+    /** A non-public interface with a default method. */
     interface Hidden {
         String get();
 

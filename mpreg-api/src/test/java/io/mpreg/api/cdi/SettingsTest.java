@@ -51,7 +51,7 @@ class SettingsTest {
                         .orElseThrow();
         assertThat(header(bearer)).isEqualTo("Bearer abc");
         assertThat(bearer.tls()).isEmpty();
-        // What was exchanged is shown at the next connection.
+        // The next connection uses the rotated token.
         Files.writeString(token, "def");
         assertThat(header(bearer)).isEqualTo("Bearer def");
         Files.delete(token);

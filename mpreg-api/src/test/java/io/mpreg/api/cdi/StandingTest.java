@@ -20,7 +20,6 @@ class StandingTest {
 
     private final List<String> registered = new ArrayList<>();
 
-    /** A registration that is known by its place. */
     private record Registered(String id, List<String> registered) implements Registration {
         @Override
         public void close() {
@@ -93,7 +92,7 @@ class StandingTest {
         assertThat(registered).isEmpty();
     }
 
-    /** A part of a subscription. */
+    /** The subscription methods that the test needs. */
     private record Ends(CompletableFuture<Void> stage) {
         String id() {
             return "s";
@@ -121,7 +120,7 @@ class StandingTest {
                             return Partial.of(Subscription.class, ends);
                         });
         standing.place(reached(), at -> true);
-        // One whose node is replaced ends normally, and has its place at the next one.
+        // A subscription ends normally when its node is replaced, and moves to the next node.
         standing.place(reached(), at -> true);
         assertThat(stages).hasSize(2);
         assertThat(stages.get(0)).isCompleted();

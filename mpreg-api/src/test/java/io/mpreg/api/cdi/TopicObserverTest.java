@@ -15,10 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class TopicObserverTest {
 
-    /** A value of a user's own. */
     public record Order(String id) {}
 
-    /** Something of one call. */
     @RequestScoped
     public static class OfOneCall {
         private int calls;

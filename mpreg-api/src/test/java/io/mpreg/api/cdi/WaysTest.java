@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Which way to a node is taken. */
+/** The order in which attachments are tried. */
 class WaysTest {
 
     private static LateNode node(Map<String, String> settings) {
