@@ -28,14 +28,14 @@ public final class Correlation {
             ThreadLocal.withInitial(() -> new Object[1]);
 
     /** How many characters a correlation id may have. */
-    private static final int LONGEST = 256;
+    private static final int MAX_LENGTH = 256;
 
     private Correlation() {}
 
     /* Null for one that no node takes, which a message of an earlier version may have. */
     private static @Nullable String text(@Nullable Object id) {
         String text = id == null ? "" : id.toString();
-        return text.isBlank() || text.length() > LONGEST ? null : text;
+        return text.isBlank() || text.length() > MAX_LENGTH ? null : text;
     }
 
     /** The correlation id under which the calling thread works, if there is one. */

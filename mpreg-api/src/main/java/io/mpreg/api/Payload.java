@@ -31,7 +31,7 @@ public final class Payload {
     public static final Payload NULL = json("null");
 
     /** The most bytes that one character of text or one digit of a number becomes in JSON. */
-    private static final int WIDEST = 6;
+    private static final int MAX_BYTES_PER_CHAR = 6;
 
     private static final int SCALAR = 24;
 
@@ -128,7 +128,9 @@ public final class Payload {
             return given.length;
         }
         Object value = Objects.requireNonNull(deferred).value;
-        return value instanceof String text ? 2 + (long) WIDEST * text.length() : SCALAR;
+        return value instanceof String text
+                ? 2 + (long) MAX_BYTES_PER_CHAR * text.length()
+                : SCALAR;
     }
 
     /** About how many bytes of memory the content takes; known without making the bytes. */

@@ -1,6 +1,6 @@
 package io.mpreg.ejb;
 
-import io.mpreg.api.cdi.Configuration;
+import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.ejb.config.NodeConfiguration;

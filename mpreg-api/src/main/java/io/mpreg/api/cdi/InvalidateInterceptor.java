@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi;
 
 import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cdi.cache.CacheCalls;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
@@ -25,6 +26,6 @@ public class InvalidateInterceptor {
 
     @AroundInvoke
     @Nullable Object drop(InvocationContext call) throws Exception {
-        return calls.drop(call);
+        return calls.invalidate(call);
     }
 }

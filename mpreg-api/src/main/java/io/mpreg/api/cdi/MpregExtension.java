@@ -2,6 +2,15 @@ package io.mpreg.api.cdi;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.cdi.cache.CacheCalls;
+import io.mpreg.api.cdi.cache.CacheMethods;
+import io.mpreg.api.cdi.client.InjectedClient;
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.method.ServedMethods;
+import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.cdi.node.NodeTracker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -41,32 +50,32 @@ public class MpregExtension implements Extension {
 
     private static final System.Logger LOG = System.getLogger(MpregExtension.class.getName());
 
-    private final LateNode node;
-    private final LateClient client;
+    private final NodeTracker node;
+    private final InjectedClient client;
     private final ServedMethods methods = new ServedMethods();
     private final CacheMethods cacheMethods = new CacheMethods();
     private final CacheCalls cacheCalls;
-    private final Services services;
-    private final Regions regions;
+    private final ServiceInjectionPoints services;
+    private final RegionInjectionPoints regions;
     private final AtomicBoolean used = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     /** Creates the extension; called by the container. */
     public MpregExtension() {
-        this(Application::here);
+        this(Application::capture);
     }
 
-    MpregExtension(Supplier<Application> surroundings) {
-        this.node = new LateNode(surroundings);
-        this.client = new LateClient(node);
+    MpregExtension(Supplier<Application> capture) {
+        this.node = new NodeTracker(capture);
+        this.client = new InjectedClient(node);
         this.cacheCalls = new CacheCalls(node, cacheMethods);
-        this.services = new Services(client);
-        this.regions = new Regions();
+        this.services = new ServiceInjectionPoints(client);
+        this.regions = new RegionInjectionPoints();
     }
 
     void annotations(@Observes BeforeBeanDiscovery discovery) {
-        Bindings.declare(discovery);
+        AnnotationDeclarations.declare(discovery);
     }
 
     void bean(@Observes ProcessManagedBean<?> bean) {
@@ -78,7 +87,7 @@ public class MpregExtension implements Extension {
         InjectionPoint injected = point.getInjectionPoint();
         services.inspect(injected);
         regions.inspect(injected);
-        if (Services.injected(injected.getType()) == MpregClient.class
+        if (ServiceInjectionPoints.injected(injected.getType()) == MpregClient.class
                 && injected.getMember().getDeclaringClass() != RegionProducer.class) {
             used.set(true);
         }
@@ -90,7 +99,7 @@ public class MpregExtension implements Extension {
                 method,
                 observer instanceof ProcessSyntheticObserverMethod<?, ?>
                         ? method.getBeanClass().getName()
-                        : Problems.name(observer.getAnnotatedMethod().getJavaMember()));
+                        : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember()));
     }
 
     void beans(@Observes AfterBeanDiscovery discovery) {
@@ -124,7 +133,7 @@ public class MpregExtension implements Extension {
      */
     void validated(@Observes AfterDeploymentValidation validation) {
         if (isUsed()) {
-            Settings.unexpanded(Configuration.of(Application.loaderHere()))
+            ApplicationSettings.unexpanded(Configuration.of(Application.contextLoader()))
                     .forEach(validation::addDeploymentProblem);
         }
     }

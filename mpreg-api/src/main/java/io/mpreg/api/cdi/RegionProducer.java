@@ -31,8 +31,8 @@ public class RegionProducer {
     @Produces
     @Region("")
     <K, V> MpregCache<K, V> typed(InjectionPoint point) {
-        Type type = Services.injected(point.getType());
-        if (!Regions.isTyped(type)) {
+        Type type = ServiceInjectionPoints.injected(point.getType());
+        if (!RegionInjectionPoints.isTyped(type)) {
             throw MpregRequestException.field(
                     "type", type.getTypeName() + " does not say what its values are");
         }

@@ -29,7 +29,7 @@ public record LevelResult(
     public LevelResult {
         results = Collections.unmodifiableMap(new LinkedHashMap<>(results));
         accumulated =
-                accumulated instanceof Accumulated
+                accumulated instanceof AccumulatedResults
                         ? accumulated
                         : Collections.unmodifiableMap(new LinkedHashMap<>(accumulated));
     }
@@ -45,7 +45,7 @@ public record LevelResult(
         return new LevelResult(
                 0,
                 results,
-                Accumulated.of(results),
+                AccumulatedResults.of(results),
                 1,
                 totalLevels,
                 100.0 / totalLevels,
@@ -59,8 +59,10 @@ public record LevelResult(
      * @param elapsed time since the request was accepted, in milliseconds
      */
     public LevelResult next(Map<String, Value> own, double elapsed) {
-        Accumulated before =
-                accumulated instanceof Accumulated shared ? shared : Accumulated.of(accumulated);
+        AccumulatedResults before =
+                accumulated instanceof AccumulatedResults shared
+                        ? shared
+                        : AccumulatedResults.of(accumulated);
         int completed = level + 2;
         return new LevelResult(
                 level + 1,

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.cdi.fake.MapConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
@@ -16,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationTest {
 
     private static Configuration of(Map<String, String> written) {
-        return Configuration.of(new WrittenConfig(written));
+        return Configuration.of(new MapConfig(written));
     }
 
     private static AbstractThrowableAssert<?, ?> assertRefused(Map<String, String> written) {
@@ -70,7 +73,8 @@ class ConfigurationTest {
 
     @Test
     void theSettingsOfAClientNameIt() {
-        assertThatThrownBy(() -> Settings.read(of(Map.of("mpreg.client.url", "${NODE}"))))
+        assertThatThrownBy(
+                        () -> ApplicationSettings.read(of(Map.of("mpreg.client.url", "${NODE}"))))
                 .isInstanceOf(MpregConfigException.class)
                 .hasMessageContaining("mpreg.client.url = '${NODE}'");
     }

@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi;
 
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.ClientThreads;
 import jakarta.enterprise.inject.se.SeContainer;
@@ -31,7 +33,7 @@ final class Container {
     private static Application application(Map<String, String> settings) {
         return new Application(
                 "application",
-                Settings.read(key -> Optional.ofNullable(settings.get(key))),
+                ApplicationSettings.read(key -> Optional.ofNullable(settings.get(key))),
                 ClientThreads.own(),
                 Runnable::run,
                 Codecs.standard(Container.class.getClassLoader()));

@@ -7,6 +7,8 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.Subscription;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,7 +60,8 @@ class InjectionTest {
 
     @Test
     void anOperationWaitsForItsNode() throws Exception {
-        try (SeContainer container = Container.of(Map.of(Settings.PATIENCE, "1m"), Orders.class)) {
+        try (SeContainer container =
+                Container.of(Map.of(ApplicationSettings.PATIENCE, "1m"), Orders.class)) {
             MpregClient mpreg = injected(container);
             CompletableFuture<String> name =
                     CompletableFuture.supplyAsync(() -> mpreg.node().node());
@@ -70,7 +73,8 @@ class InjectionTest {
 
     @Test
     void withoutANodeItSaysWhereItLookedAndWhatToDo() {
-        try (SeContainer container = Container.of(Map.of(Settings.PATIENCE, "1ms"), Orders.class)) {
+        try (SeContainer container =
+                Container.of(Map.of(ApplicationSettings.PATIENCE, "1ms"), Orders.class)) {
             assertThatThrownBy(() -> injected(container).topics().publish("a.b", 1))
                     .isInstanceOfSatisfying(
                             MpregUnavailableException.class,

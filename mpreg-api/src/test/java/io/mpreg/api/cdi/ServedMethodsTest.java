@@ -7,6 +7,7 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.queue.Delivery;

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Message;
+import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.api.MpregConfigException;
-import io.mpreg.api.cdi.KnownKeys;
+import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;

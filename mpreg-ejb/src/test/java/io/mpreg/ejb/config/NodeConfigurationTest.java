@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregSystem;
-import io.mpreg.api.cdi.KnownKeys;
+import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.api.rpc.EventDependency.Condition;
 import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.engine.cache.CacheEvent;

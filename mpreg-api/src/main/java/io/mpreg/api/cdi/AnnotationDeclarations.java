@@ -1,0 +1,98 @@
+package io.mpreg.api.cdi;
+
+import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cache.Region;
+import io.mpreg.api.rpc.MpregService;
+import io.mpreg.api.topic.OnTopic;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.enterprise.util.Nonbinding;
+import jakarta.interceptor.Interceptor;
+import java.lang.annotation.Annotation;
+
+/**
+ * Declares MPREG's annotations as qualifiers and interceptor bindings. The annotations do not refer
+ * to CDI themselves, so that the API also works without it.
+ */
+final class AnnotationDeclarations {
+
+    /**
+     * Priority outside the transaction interceptor, so that invalidation follows the end of the
+     * method's transaction.
+     */
+    private static final int AROUND_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 100;
+
+    private AnnotationDeclarations() {}
+
+    static void declare(BeforeBeanDiscovery discovery) {
+        discovery.configureQualifier(OnTopic.class);
+        qualifier(discovery, MpregService.class);
+        qualifier(discovery, Region.class);
+        discovery.addAnnotatedType(RegionProducer.class, RegionProducer.class.getName());
+        interceptor(
+                discovery,
+                MpregInvalidate.class,
+                InvalidateInterceptor.class,
+                Literals.invalidate(""),
+                AROUND_TRANSACTIONS);
+        interceptor(
+                discovery,
+                MpregCached.class,
+                CachedInterceptor.class,
+                Literals.cached("", ""),
+                AROUND_TRANSACTIONS + 1);
+    }
+
+    /**
+     * Declares a qualifier with non-binding members, which the producer reads from the injection
+     * point.
+     */
+    private static void qualifier(
+            BeforeBeanDiscovery discovery, Class<? extends Annotation> qualifier) {
+        discovery
+                .configureQualifier(qualifier)
+                .methods()
+                .forEach(method -> method.add(Nonbinding.Literal.INSTANCE));
+    }
+
+    private static void interceptor(
+            BeforeBeanDiscovery discovery,
+            Class<? extends Annotation> binding,
+            Class<?> interceptor,
+            Annotation bound,
+            int priority) {
+        discovery
+                .configureInterceptorBinding(binding)
+                .methods()
+                .forEach(method -> method.add(Nonbinding.Literal.INSTANCE));
+        discovery
+                .addAnnotatedType(interceptor, interceptor.getName())
+                .add(new InterceptorLiteral())
+                .add(new PriorityLiteral(priority))
+                .add(bound);
+    }
+
+    @SuppressWarnings("all") // an annotation literal
+    private static final class InterceptorLiteral extends AnnotationLiteral<Interceptor>
+            implements Interceptor {
+        private static final long serialVersionUID = 1L;
+    }
+
+    @SuppressWarnings("all") // an annotation literal
+    private static final class PriorityLiteral extends AnnotationLiteral<Priority>
+            implements Priority {
+        private static final long serialVersionUID = 1L;
+        private final int value;
+
+        PriorityLiteral(int value) {
+            this.value = value;
+        }
+
+        @Override
+        public int value() {
+            return value;
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.mpreg.api.cdi.cache;
+
+import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.wire.name.NameGrammar;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The methods of an application that have cache annotations.
+ *
+ * <p><b>Threads.</b> Filled by one thread while the container starts; safe to read afterwards.
+ */
+public final class CacheMethods {
+
+    private final Map<Method, CachedMethod> cached = new ConcurrentHashMap<>();
+    private final Map<Method, InvalidatingMethod> invalidations = new ConcurrentHashMap<>();
+    private final DefinitionErrors problems = new DefinitionErrors();
+
+    /** Collects and validates the annotated methods of a bean. */
+    public void inspect(AnnotatedType<?> type) {
+        for (AnnotatedMethod<?> annotated : type.getMethods()) {
+            Method method = annotated.getJavaMember();
+            if (method.isBridge()) {
+                continue;
+            }
+            MpregCached keeping = annotated.getAnnotation(MpregCached.class);
+            if (keeping != null) {
+                region(MpregCached.class, method, keeping.region());
+                read(MpregCached.class, method, m -> cached.put(m, CachedMethod.of(m, keeping)));
+            }
+            MpregInvalidate dropping = annotated.getAnnotation(MpregInvalidate.class);
+            if (dropping != null) {
+                region(MpregInvalidate.class, method, dropping.region());
+                read(
+                        MpregInvalidate.class,
+                        method,
+                        m -> invalidations.put(m, InvalidatingMethod.of(m, dropping)));
+            }
+        }
+    }
+
+    private void region(Class<? extends Annotation> annotation, Method method, String name) {
+        problems.check(annotation, method, () -> NameGrammar.checkRegion(name));
+    }
+
+    private void read(
+            Class<? extends Annotation> annotation, Method method, Consumer<Method> reading) {
+        int modifiers = method.getModifiers();
+        if (Modifier.isStatic(modifiers) || Modifier.isPrivate(modifiers)) {
+            problems.add(
+                    annotation,
+                    method,
+                    "it is static or private, so that nobody calls it through the container; make"
+                            + " it a public method of the bean");
+            return;
+        }
+        try {
+            reading.accept(method);
+        } catch (IllegalArgumentException e) {
+            problems.add(annotation, method, String.valueOf(e.getMessage()));
+        }
+    }
+
+    Optional<CachedMethod> cached(Method method) {
+        return Optional.ofNullable(cached.get(method));
+    }
+
+    Optional<InvalidatingMethod> invalidation(Method method) {
+        return Optional.ofNullable(invalidations.get(method));
+    }
+
+    public boolean isEmpty() {
+        return cached.isEmpty() && invalidations.isEmpty();
+    }
+
+    /** Returns the definition errors. */
+    public List<String> problems() {
+        return problems.texts();
+    }
+}

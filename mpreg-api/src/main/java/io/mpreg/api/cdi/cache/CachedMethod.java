@@ -1,0 +1,106 @@
+package io.mpreg.api.cdi.cache;
+
+import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.wire.DurationText;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parsed {@link MpregCached} annotation of a method.
+ *
+ * @param region the region of the entry
+ * @param key the key of the entry
+ * @param options the options with the time to live
+ * @param tags the tags of the entry
+ * @param dependsOn the keys that the entry depends on
+ * @param type the type that cached results are converted to
+ * @param async whether the method returns a stage of the result
+ * @param optional whether the method returns an {@code Optional} of the result
+ * @param cacheNull whether null is cached
+ */
+record CachedMethod(
+        String region,
+        KeyExpression key,
+        PutOptions options,
+        List<KeyExpression> tags,
+        List<KeyExpression> dependsOn,
+        Type type,
+        boolean async,
+        boolean optional,
+        boolean cacheNull) {
+
+    /**
+     * Parses the annotation of a method.
+     *
+     * @throws IllegalArgumentException if the annotation is invalid
+     */
+    static CachedMethod of(Method method, MpregCached annotation) {
+        Class<?> returned = method.getReturnType();
+        if (returned == void.class || returned == Void.class) {
+            throw new IllegalArgumentException("it returns nothing that could be kept");
+        }
+        boolean async = returned == CompletionStage.class || returned == CompletableFuture.class;
+        Type inner =
+                async ? argument(method.getGenericReturnType()) : method.getGenericReturnType();
+        boolean optional = MethodSignature.erased(inner) == Optional.class;
+        PutOptions options = PutOptions.NONE;
+        if (!annotation.ttl().isEmpty()) {
+            options = options.timeToLive(duration(annotation.ttl()));
+        }
+        return new CachedMethod(
+                annotation.region(),
+                annotation.key().isEmpty()
+                        ? KeyExpression.ofAll(method)
+                        : KeyExpression.parse(annotation.key(), method),
+                options,
+                expressions(annotation.tags(), method),
+                expressions(annotation.dependsOn(), method),
+                optional ? argument(inner) : inner,
+                async,
+                optional,
+                annotation.cacheNull());
+    }
+
+    private static Duration duration(String text) {
+        try {
+            return DurationText.of(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "ttl '" + text + "' should be a duration such as 30s or 10m, or 0 for ever", e);
+        }
+    }
+
+    static List<KeyExpression> expressions(String[] texts, Method method) {
+        return Arrays.stream(texts).map(text -> KeyExpression.parse(text, method)).toList();
+    }
+
+    private static Type argument(Type type) {
+        return type instanceof ParameterizedType generic
+                ? generic.getActualTypeArguments()[0]
+                : Object.class;
+    }
+
+    /** Returns the options for caching the result of a call with these arguments. */
+    PutOptions options(@Nullable Object[] arguments) {
+        if (tags.isEmpty() && dependsOn.isEmpty()) {
+            return options;
+        }
+        return new PutOptions(
+                options.timeToLive(),
+                new HashSet<>(tags.stream().map(tag -> tag.plain(arguments)).toList()),
+                new HashSet<>(dependsOn.stream().map(key -> key.key(arguments)).toList()),
+                options.cost(),
+                options.ifAbsent());
+    }
+}

@@ -1,0 +1,56 @@
+package io.mpreg.api.cdi.cache;
+
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.MpregInvalidate;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parsed {@link MpregInvalidate} annotation of a method.
+ *
+ * @param region the region of the entries
+ * @param keys the keys to invalidate
+ * @param patterns the key patterns to invalidate
+ * @param tags the tags to invalidate
+ * @param all whether to invalidate the whole region
+ */
+record InvalidatingMethod(
+        String region,
+        List<KeyExpression> keys,
+        List<KeyExpression> patterns,
+        List<KeyExpression> tags,
+        boolean all) {
+
+    /**
+     * Parses the annotation of a method.
+     *
+     * @throws IllegalArgumentException if the annotation is invalid
+     */
+    static InvalidatingMethod of(Method method, MpregInvalidate annotation) {
+        boolean nothing =
+                annotation.key().length == 0
+                        && annotation.pattern().length == 0
+                        && annotation.tag().length == 0
+                        && !annotation.all();
+        return new InvalidatingMethod(
+                annotation.region(),
+                nothing
+                        ? List.of(KeyExpression.ofAll(method))
+                        : CachedMethod.expressions(annotation.key(), method),
+                CachedMethod.expressions(annotation.pattern(), method),
+                CachedMethod.expressions(annotation.tag(), method),
+                annotation.all());
+    }
+
+    /** Invalidates the entries for a call with these arguments. */
+    void run(CacheClient cache, @Nullable Object[] arguments) {
+        if (all) {
+            cache.invalidatePattern("#");
+            return;
+        }
+        keys.forEach(key -> cache.invalidate(key.key(arguments)));
+        patterns.forEach(pattern -> cache.invalidatePattern(pattern.key(arguments)));
+        tags.forEach(tag -> cache.invalidateTag(tag.plain(arguments)));
+    }
+}

@@ -1,0 +1,29 @@
+package io.mpreg.api.cdi.client;
+
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.queue.Consumer;
+import java.util.concurrent.CompletionStage;
+
+/** A consumer that survives the replacement of its node. */
+final class ConsumerHandle extends RegistrationHandle<Consumer> implements Consumer {
+
+    ConsumerHandle(NodeTracker node, TrackedRegistration<Consumer> tracked) {
+        super(node, tracked);
+    }
+
+    @Override
+    public String queue() {
+        return current().queue();
+    }
+
+    @Override
+    public CompletionStage<Void> ended() {
+        return tracked().ended();
+    }
+
+    @Override
+    public void request(int deliveries) {
+        current().request(deliveries);
+    }
+}

@@ -1,0 +1,90 @@
+package io.mpreg.api.cdi.client;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.monitor.MonitorClient;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.route.Explanation;
+import io.mpreg.api.route.RouteKind;
+import io.mpreg.api.route.RoutingClient;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.topic.TopicClient;
+
+/** The injected client. Every operation goes to the current node. */
+public final class InjectedClient implements MpregClient {
+
+    private final NodeTracker node;
+    private final InjectedRpc rpc;
+    private final InjectedTopics topics;
+    private final InjectedQueues queues;
+    private final InjectedMonitor monitor;
+    private final InjectedRouting routing;
+
+    public InjectedClient(NodeTracker node) {
+        this.node = node;
+        this.rpc = new InjectedRpc(node);
+        this.topics = new InjectedTopics(node);
+        this.queues = new InjectedQueues(node);
+        this.monitor = new InjectedMonitor(node);
+        this.routing = new InjectedRouting(node);
+    }
+
+    @Override
+    public RpcClient rpc() {
+        return rpc;
+    }
+
+    @Override
+    public TopicClient topics() {
+        return topics;
+    }
+
+    @Override
+    public QueueClient queues() {
+        return queues;
+    }
+
+    @Override
+    public CacheClient cache(String region) {
+        return new InjectedCache(node, region);
+    }
+
+    @Override
+    public MonitorClient monitor() {
+        return monitor;
+    }
+
+    @Override
+    public Explanation explain(String topic) {
+        return node.client().explain(topic);
+    }
+
+    @Override
+    public Explanation explain(String topic, RouteKind kind) {
+        return node.client().explain(topic, kind);
+    }
+
+    @Override
+    public Explanation explain(String topic, Guarantee guarantee) {
+        return node.client().explain(topic, guarantee);
+    }
+
+    @Override
+    public RoutingClient routing() {
+        return routing;
+    }
+
+    @Override
+    public NodeInfo node() {
+        return node.client().node();
+    }
+
+    @Override
+    public Attachment attachment() {
+        return node.attach().attachment();
+    }
+}

@@ -1,0 +1,58 @@
+package io.mpreg.api.cdi.client;
+
+import io.mpreg.api.Message;
+import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.topic.MessageListener;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.topic.TopicClient;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The topics of the current node. Subscriptions survive its replacement. */
+public final class InjectedTopics implements TopicClient {
+
+    private final NodeTracker node;
+
+    InjectedTopics(NodeTracker node) {
+        this.node = node;
+    }
+
+    private TopicClient topics() {
+        return node.client().topics();
+    }
+
+    @Override
+    public PublishReceipt publish(Publication publication) {
+        return topics().publish(publication);
+    }
+
+    @Override
+    public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
+        return topics().publishAsync(publication);
+    }
+
+    @Override
+    public <T> Subscription subscribe(
+            SubscriptionSpec spec, Type type, MessageListener<T> listener) {
+        return new SubscriptionHandle(node, node.register(tracked(spec, type, listener)));
+    }
+
+    public static <T> TrackedRegistration<Subscription> tracked(
+            SubscriptionSpec spec, Type type, MessageListener<T> listener) {
+        return new TrackedRegistration<>(
+                "the subscription to " + String.join(", ", spec.patterns()),
+                (client, id) ->
+                        client.topics().subscribe(id.map(spec::id).orElse(spec), type, listener));
+    }
+
+    @Override
+    public List<Message<Payload>> latest(String pattern, int limit) {
+        return topics().latest(pattern, limit);
+    }
+}

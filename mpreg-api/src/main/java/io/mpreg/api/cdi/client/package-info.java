@@ -1,0 +1,8 @@
+/**
+ * The client interfaces, forwarded to the current node. The extension makes them injectable;
+ * applications see only the interfaces. Start at {@link io.mpreg.api.cdi.client.InjectedClient}.
+ */
+@NullMarked
+package io.mpreg.api.cdi.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,179 @@
+package io.mpreg.api.cdi.config;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.MpregException;
+import io.mpreg.client.Credentials;
+import io.mpreg.client.RemoteOptions;
+import io.mpreg.wire.DurationText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The {@code mpreg.client.*} settings of an application.
+ *
+ * @param remote the connection options; empty for a node in this JVM
+ * @param patience the time that an operation waits for a node
+ */
+public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patience) {
+
+    public static final String URL = "mpreg.client.url";
+    static final String USER = "mpreg.client.user";
+    static final String PASSWORD_FILE = "mpreg.client.password-file";
+    static final String TOKEN_FILE = "mpreg.client.token-file";
+    static final String TIMEOUT = "mpreg.client.timeout";
+    public static final String PATIENCE = "mpreg.client.patience";
+
+    /** All configuration keys of a client. */
+    public static final KnownKeys KEYS =
+            new KnownKeys(
+                    "mpreg.client.",
+                    List.of(
+                            URL,
+                            USER,
+                            PASSWORD_FILE,
+                            TOKEN_FILE,
+                            TIMEOUT,
+                            PATIENCE,
+                            KeyStores.TRUST_STORE,
+                            KeyStores.TRUST_STORE_PASSWORD,
+                            KeyStores.KEY_STORE,
+                            KeyStores.KEY_STORE_PASSWORD));
+
+    static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    /**
+     * Reads the settings.
+     *
+     * @param source returns the value of a key, if it is set
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} with a list of all problems
+     */
+    public static ApplicationSettings read(Function<String, Optional<String>> source) {
+        Parser reading = new Parser(source);
+        Duration patience = reading.duration(PATIENCE, DEFAULT_PATIENCE);
+        Duration timeout = reading.duration(TIMEOUT, DEFAULT_TIMEOUT);
+        Optional<RemoteOptions> remote =
+                reading.remote().map(options -> options.timeout(timeout).patience(patience));
+        if (!reading.problems.isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.BAD_CONFIGURATION,
+                    "the client's configuration is wrong: " + String.join("; ", reading.problems),
+                    Map.of("problems", List.copyOf(reading.problems)));
+        }
+        return new ApplicationSettings(remote, patience);
+    }
+
+    /** Returns one error for each key whose value has an expression that cannot be expanded. */
+    public static List<MpregConfigException> unexpanded(Function<String, Optional<String>> source) {
+        List<MpregConfigException> refusals = new ArrayList<>();
+        for (String key : KEYS.keys()) {
+            try {
+                source.apply(key);
+            } catch (MpregConfigException e) {
+                refusals.add(e);
+            }
+        }
+        return refusals;
+    }
+
+    /** Parses the keys and collects their problems. <b>Not</b> thread-safe. */
+    private static final class Parser {
+
+        private final Function<String, Optional<String>> source;
+        private final Set<String> problems = new LinkedHashSet<>();
+
+        Parser(Function<String, Optional<String>> source) {
+            this.source = source;
+        }
+
+        private Optional<String> text(String key) {
+            try {
+                return source.apply(key).map(String::strip).filter(text -> !text.isEmpty());
+            } catch (MpregConfigException e) {
+                problems.add(e.getMessage());
+                return Optional.empty();
+            }
+        }
+
+        Duration duration(String key, Duration otherwise) {
+            return text(key)
+                    .map(text -> DurationText.parse(text).orElseGet(() -> noDuration(key, text)))
+                    .orElse(otherwise);
+        }
+
+        private Duration noDuration(String key, String text) {
+            problems.add(
+                    key + " is '" + text + "', should be a positive duration such as 500ms or 30s");
+            return Duration.ZERO;
+        }
+
+        Optional<RemoteOptions> remote() {
+            Optional<String> urls = text(URL);
+            if (urls.isEmpty()) {
+                return Optional.empty();
+            }
+            try {
+                RemoteOptions options = authenticated(RemoteOptions.to(urls.get().split(",")));
+                return Optional.of(encrypted(options));
+            } catch (MpregException e) {
+                problems.add(URL + ": " + e.getMessage());
+                return Optional.empty();
+            }
+        }
+
+        private RemoteOptions authenticated(RemoteOptions options) {
+            Optional<String> user = text(USER);
+            Optional<String> password = text(PASSWORD_FILE);
+            Optional<String> token = text(TOKEN_FILE);
+            if (user.isPresent() != password.isPresent()) {
+                problems.add(USER + " and " + PASSWORD_FILE + " belong together, one is missing");
+            }
+            if (user.isPresent() && token.isPresent()) {
+                problems.add(USER + " and " + TOKEN_FILE + " exclude each other");
+            }
+            if (!problems.isEmpty()) {
+                return options;
+            }
+            if (token.isPresent()) {
+                SecretFile file = new SecretFile(TOKEN_FILE, token.get());
+                return isReadable(file)
+                        ? options.credentials(Credentials.bearer(file::text))
+                        : options;
+            }
+            if (user.isPresent()) {
+                SecretFile file = new SecretFile(PASSWORD_FILE, password.orElseThrow());
+                return isReadable(file)
+                        ? options.credentials(Credentials.basic(user.get(), file::text))
+                        : options;
+            }
+            return options;
+        }
+
+        private RemoteOptions encrypted(RemoteOptions options) {
+            try {
+                return new KeyStores(this::text).context().map(options::tls).orElse(options);
+            } catch (MpregException e) {
+                problems.add(e.getMessage());
+                return options;
+            }
+        }
+
+        private boolean isReadable(SecretFile file) {
+            try {
+                file.text();
+                return true;
+            } catch (MpregException e) {
+                problems.add(e.getMessage());
+                return false;
+            }
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.mpreg.api.cdi.config;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.ConfigValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration of an application: MicroProfile Config if available, otherwise the system
+ * properties.
+ *
+ * <p>MicroProfile Config treats a key as missing when its value has an expression that cannot be
+ * expanded. A key that is set must not silently fall back to its default, so reading it fails here.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Configuration implements Function<String, Optional<String>> {
+
+    private static final System.Logger LOG = System.getLogger(Configuration.class.getName());
+
+    private static final String OPENING = "${";
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}:]+)(:?)");
+
+    /** Longest chain of variables that the search for a missing one follows. */
+    private static final int MAX_DEPTH = 10;
+
+    /** Liberty's prefix of environment variables, which MicroProfile Config does not know. */
+    private static final String LIBERTY_ENVIRONMENT = "env.";
+
+    private final Function<String, Setting> source;
+    private final Supplier<? extends Iterable<String>> names;
+
+    private Configuration(
+            Function<String, Setting> source, Supplier<? extends Iterable<String>> names) {
+        this.source = source;
+        this.names = names;
+    }
+
+    /**
+     * A configured value.
+     *
+     * @param written the raw text; null if the key is not set
+     * @param expanded the text with its expressions expanded; null if that is not possible
+     */
+    private record Setting(@Nullable String written, @Nullable String expanded) {
+
+        boolean isUsable() {
+            return expanded != null && !(expanded.contains(OPENING) && expanded.equals(written));
+        }
+    }
+
+    /** Wraps a MicroProfile configuration. */
+    public static Configuration of(Config config) {
+        return MicroProfile.of(config);
+    }
+
+    /**
+     * Returns the application's MicroProfile configuration if it has one, otherwise the system
+     * properties.
+     */
+    public static Configuration of(ClassLoader application) {
+        try {
+            return MicroProfile.of(application);
+        } catch (LinkageError | RuntimeException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "no MicroProfile Config, system properties are read: {0}",
+                    e.toString());
+            return new Configuration(
+                    key -> new Setting(System.getProperty(key), System.getProperty(key)),
+                    () -> System.getProperties().stringPropertyNames());
+        }
+    }
+
+    /**
+     * Returns the value of a key, if it is set. The value may be an empty string.
+     *
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if it has an expression that
+     *     cannot be expanded; the message names key, value and variable
+     */
+    @Override
+    public Optional<String> apply(String key) {
+        Setting setting;
+        try {
+            setting = source.apply(key);
+        } catch (IllegalArgumentException | NoSuchElementException e) {
+            throw refusal(key, key + " cannot be read: " + e.getMessage(), e);
+        }
+        if (setting.written() == null || setting.isUsable()) {
+            return Optional.ofNullable(setting.expanded());
+        }
+        throw refusal(
+                key,
+                key + " = '" + setting.written() + "' cannot be expanded: " + reason(setting),
+                null);
+    }
+
+    /** Returns the names of all keys that the sources list. */
+    public Iterable<String> names() {
+        return names.get();
+    }
+
+    private String reason(Setting setting) {
+        Set<String> missing = new LinkedHashSet<>();
+        collectMissing(String.valueOf(setting.written()), missing, MAX_DEPTH);
+        if (missing.isEmpty()) {
+            return "it is no complete expression, or expressions are switched off";
+        }
+        String first = missing.iterator().next();
+        return String.join(", ", missing)
+                + (missing.size() == 1 ? " is" : " are")
+                + " not set; set it, or give a default as in ${"
+                + first
+                + ":...}"
+                + (first.startsWith(LIBERTY_ENVIRONMENT)
+                        ? "; environment variables are named without '" + LIBERTY_ENVIRONMENT + "'"
+                        : "");
+    }
+
+    /** Collects, recursively, the variables of a value that are not set and have no default. */
+    private void collectMissing(String text, Set<String> missing, int depth) {
+        Matcher variables = VARIABLE.matcher(text);
+        while (depth > 0 && variables.find()) {
+            if (!variables.group(2).isEmpty()) {
+                continue;
+            }
+            String name = variables.group(1);
+            Setting setting = source.apply(name);
+            if (setting.written() == null) {
+                missing.add(name);
+            } else if (!setting.isUsable()) {
+                collectMissing(setting.written(), missing, depth - 1);
+            }
+        }
+    }
+
+    private static MpregException refusal(String key, String text, @Nullable Throwable cause) {
+        return MpregException.of(
+                ErrorCode.BAD_CONFIGURATION, text, Map.of("key", key, "problem", text), cause);
+    }
+
+    /**
+     * The calls of MicroProfile Config. This class is loaded on first use, so that API may be
+     * absent.
+     */
+    private static final class MicroProfile {
+
+        private MicroProfile() {}
+
+        static Configuration of(ClassLoader application) {
+            return of(ConfigProvider.getConfig(application));
+        }
+
+        static Configuration of(Config config) {
+            return new Configuration(key -> setting(config, key), config::getPropertyNames);
+        }
+
+        private static Setting setting(Config config, String key) {
+            ConfigValue value = config.getConfigValue(key);
+            return new Setting(value.getRawValue(), value.getValue());
+        }
+    }
+}

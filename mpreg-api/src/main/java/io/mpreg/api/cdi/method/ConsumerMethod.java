@@ -1,0 +1,151 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
+import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Type;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A method with {@link MpregConsumer}. Its concurrency becomes the prefetch, so the limit also
+ * holds for methods that return a stage.
+ */
+record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer annotation)
+        implements ServedMethod {
+
+    private static final System.Logger LOG = System.getLogger(ConsumerMethod.class.getName());
+
+    @Override
+    public TrackedRegistration<Consumer> tracked(
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+        ConsumerSpec plain = ConsumerSpec.of(annotation.queue()).prefetch(annotation.concurrency());
+        ConsumerSpec spec = annotation.group().isEmpty() ? plain : plain.group(annotation.group());
+        MethodSignature.PayloadParameter payload = signature.payloads().get(0);
+        return new TrackedRegistration<>(
+                "consumer "
+                        + DefinitionErrors.name(signature.method())
+                        + " of queue "
+                        + annotation.queue(),
+                (client, id) ->
+                        consume(
+                                client.queues(),
+                                id.map(spec::id).orElse(spec),
+                                payload.type(),
+                                delivery -> dispatch(delivery, invoker, running, node)));
+    }
+
+    /** Starts a consumer, and creates the queue if it is missing. */
+    private static Consumer consume(
+            QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
+        try {
+            return queues.consume(spec, type, listener);
+        } catch (MpregRequestException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) {
+                throw e;
+            }
+            queues.create(QueueSpec.named(spec.queue()));
+            return queues.consume(spec, type, listener);
+        }
+    }
+
+    /**
+     * Runs the method on this thread or another. A listener gets one delivery at a time, so
+     * concurrency needs more threads.
+     */
+    private void dispatch(
+            Delivery<Object> delivery,
+            BeanInvoker invoker,
+            CallsInFlight running,
+            NodeTracker node) {
+        if (annotation.concurrency() == 1) {
+            process(delivery, invoker, running);
+        } else if (!node.execute(() -> process(delivery, invoker, running))) {
+            logFailure(delivery.nack("the application has no thread for it"));
+        }
+    }
+
+    /**
+     * Calls the method and settles the delivery. A delivery that arrives while the application
+     * stops returns to its queue.
+     */
+    private void process(Delivery<Object> delivery, BeanInvoker invoker, CallsInFlight running) {
+        if (!running.enter()) {
+            logFailure(delivery.nack(Refusal.release()));
+            return;
+        }
+        boolean later = false;
+        try {
+            boolean whole = signature.payloads().get(0).whole();
+            Object result = invoker.call(whole ? delivery : delivery.body());
+            if (result instanceof CompletionStage<?> stage) {
+                later = true;
+                stage.whenComplete((value, failure) -> settle(delivery, failure, running));
+            } else {
+                logFailure(delivery.ack());
+            }
+        } catch (Exception | Error e) {
+            reject(delivery, e);
+        } finally {
+            if (!later) {
+                running.leave();
+            }
+        }
+    }
+
+    private void settle(
+            Delivery<Object> delivery, @Nullable Throwable failure, CallsInFlight running) {
+        try {
+            if (failure == null) {
+                logFailure(delivery.ack());
+            } else {
+                reject(
+                        delivery,
+                        failure instanceof CompletionException && failure.getCause() != null
+                                ? failure.getCause()
+                                : failure);
+            }
+        } finally {
+            running.leave();
+        }
+    }
+
+    private void reject(Delivery<Object> delivery, Throwable failure) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                DefinitionErrors.name(signature.method())
+                        + " refuses message "
+                        + delivery.messageId()
+                        + " of queue '"
+                        + delivery.queue()
+                        + "', attempt "
+                        + delivery.attempt(),
+                failure);
+        String message = failure.getMessage();
+        logFailure(delivery.nack(message == null ? failure.getClass().getName() : message));
+    }
+
+    private static void logFailure(CompletionStage<Boolean> settling) {
+        settling.exceptionally(
+                failure -> {
+                    LOG.log(
+                            System.Logger.Level.DEBUG,
+                            "a delivery was not settled and will come again",
+                            failure);
+                    return false;
+                });
+    }
+}

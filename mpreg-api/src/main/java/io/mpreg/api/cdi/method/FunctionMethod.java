@@ -1,0 +1,89 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Registration;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.wire.DurationText;
+import jakarta.enterprise.inject.spi.Bean;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A method with {@link MpregFunction}. */
+record FunctionMethod(Bean<?> bean, MethodSignature signature, MpregFunction annotation)
+        implements ServedMethod {
+
+    @Override
+    public TrackedRegistration<Registration> tracked(
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+        FunctionSpec spec = spec();
+        ArgumentBinder arguments = new ArgumentBinder(annotation.value(), signature);
+        return new TrackedRegistration<>(
+                "function "
+                        + annotation.value()
+                        + " of "
+                        + DefinitionErrors.name(signature.method()),
+                (client, id) ->
+                        client.rpc()
+                                .register(
+                                        spec,
+                                        context -> call(context, arguments, invoker, running)));
+    }
+
+    private FunctionSpec spec() {
+        FunctionSpec spec =
+                FunctionSpec.named(annotation.value())
+                        .version(annotation.version())
+                        .resources(annotation.resources())
+                        .tags(annotation.tags())
+                        .idempotent(annotation.idempotent())
+                        .concurrency(annotation.concurrency())
+                        .description(annotation.description())
+                        .result(signature.method().getGenericReturnType().getTypeName());
+        for (MethodSignature.PayloadParameter parameter : signature.payloads()) {
+            spec = spec.parameter(parameter.name(), parameter.type().getTypeName());
+        }
+        if (annotation.topics().length > 0) {
+            spec = spec.topics(annotation.topics());
+        }
+        if (!annotation.publishTo().isEmpty()) {
+            spec = spec.publishTo(annotation.publishTo());
+        }
+        Optional<Duration> kept = DurationText.parse(annotation.cacheFor());
+        return kept.isPresent() ? spec.cacheable(kept.get(), annotation.cacheTags()) : spec;
+    }
+
+    private @Nullable Object call(
+            RpcContext context,
+            ArgumentBinder arguments,
+            BeanInvoker invoker,
+            CallsInFlight running)
+            throws Exception {
+        if (!running.enter()) {
+            throw MpregException.of(
+                    ErrorCode.PROVIDER_UNREACHABLE,
+                    "the application that provides " + annotation.value() + " is stopping");
+        }
+        boolean later = false;
+        try {
+            Object result = invoker.call(arguments.bind(context));
+            if (result instanceof CompletionStage<?> stage) {
+                later = true;
+                return stage.whenComplete((value, failure) -> running.leave());
+            }
+            return result;
+        } finally {
+            if (!later) {
+                running.leave();
+            }
+        }
+    }
+}

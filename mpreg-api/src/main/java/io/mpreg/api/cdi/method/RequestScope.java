@@ -1,0 +1,40 @@
+package io.mpreg.api.cdi.method;
+
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Activates a request context around calls that have none.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class RequestScope {
+
+    private final BeanManager manager;
+    private final Bean<?> controllers;
+
+    RequestScope(BeanManager manager) {
+        this.manager = manager;
+        this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
+    }
+
+    @Nullable Object call(Callable<?> call) throws Exception {
+        RequestContextController request =
+                (RequestContextController)
+                        manager.getReference(
+                                controllers,
+                                RequestContextController.class,
+                                manager.createCreationalContext(controllers));
+        boolean activated = request.activate();
+        try {
+            return call.call();
+        } finally {
+            if (activated) {
+                request.deactivate();
+            }
+        }
+    }
+}

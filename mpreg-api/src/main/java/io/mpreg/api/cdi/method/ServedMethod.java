@@ -1,0 +1,23 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import jakarta.enterprise.inject.spi.Bean;
+
+/** A method of a bean that a node calls. */
+interface ServedMethod {
+
+    Bean<?> bean();
+
+    MethodSignature signature();
+
+    /**
+     * Creates the registration of this method.
+     *
+     * @param invoker calls the method
+     * @param running counts its calls
+     * @param node provides application threads
+     */
+    TrackedRegistration<?> tracked(BeanInvoker invoker, CallsInFlight running, NodeTracker node);
+}

@@ -1,0 +1,60 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.Message;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import jakarta.enterprise.inject.spi.Bean;
+
+/** A method with {@link MpregSubscribe}. */
+record SubscriberMethod(Bean<?> bean, MethodSignature signature, MpregSubscribe annotation)
+        implements ServedMethod {
+
+    @Override
+    public TrackedRegistration<Subscription> tracked(
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+        SubscriptionSpec policy =
+                SubscriptionSpec.of(annotation.value()).onSlow(annotation.onSlow());
+        SubscriptionSpec plain =
+                annotation.keyHeader().isEmpty()
+                        ? policy
+                        : policy.keyHeader(annotation.keyHeader());
+        SubscriptionSpec spec =
+                annotation.group().isEmpty()
+                        ? plain
+                        : plain.group(annotation.group(), GroupChoice.ROUND_ROBIN);
+        MethodSignature.PayloadParameter payload = signature.payloads().get(0);
+        return new TrackedRegistration<>(
+                "subscriber "
+                        + DefinitionErrors.name(signature.method())
+                        + " to "
+                        + String.join(", ", annotation.value()),
+                (client, id) ->
+                        client.topics()
+                                .<Object>subscribe(
+                                        id.map(spec::id).orElse(spec),
+                                        payload.type(),
+                                        message -> deliver(message, payload, invoker, running)));
+    }
+
+    private static void deliver(
+            Message<Object> message,
+            MethodSignature.PayloadParameter payload,
+            BeanInvoker invoker,
+            CallsInFlight running)
+            throws Exception {
+        if (!running.enter()) {
+            return;
+        }
+        try {
+            invoker.call(payload.whole() ? message : message.body());
+        } finally {
+            running.leave();
+        }
+    }
+}

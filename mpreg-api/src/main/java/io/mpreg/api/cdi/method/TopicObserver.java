@@ -1,0 +1,103 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.Message;
+import io.mpreg.api.cdi.client.InjectedTopics;
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import jakarta.enterprise.inject.spi.EventContext;
+import jakarta.enterprise.inject.spi.EventMetadata;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An observer method with {@link OnTopic}.
+ *
+ * @param observer the method
+ * @param annotation the annotation with the pattern
+ * @param type the type that payloads are converted to
+ * @param whole whether it observes whole messages instead of payloads
+ */
+record TopicObserver(
+        ObserverMethod<Object> observer, OnTopic annotation, Type type, boolean whole) {
+
+    /** Wraps an observer if its event parameter has the annotation. */
+    @SuppressWarnings("unchecked") // events are converted to the observed type
+    static Optional<TopicObserver> of(ObserverMethod<?> observer) {
+        return observer.getObservedQualifiers().stream()
+                .filter(OnTopic.class::isInstance)
+                .map(OnTopic.class::cast)
+                .findFirst()
+                .map(
+                        annotation -> {
+                            Type observed = observer.getObservedType();
+                            boolean whole = MethodSignature.erased(observed) == Message.class;
+                            return new TopicObserver(
+                                    (ObserverMethod<Object>) observer,
+                                    annotation,
+                                    whole ? MethodSignature.argument(observed) : observed,
+                                    whole);
+                        });
+    }
+
+    TrackedRegistration<Subscription> tracked(RequestScope requests, CallsInFlight running) {
+        return InjectedTopics.tracked(
+                SubscriptionSpec.of(annotation.value()),
+                type,
+                message -> {
+                    if (!running.enter()) {
+                        return;
+                    }
+                    try {
+                        requests.call(
+                                () -> {
+                                    observer.notify(new TopicEvent(event(message), this));
+                                    return null;
+                                });
+                    } finally {
+                        running.leave();
+                    }
+                });
+    }
+
+    private @Nullable Object event(Message<Object> message) {
+        return whole ? message : message.body();
+    }
+
+    /** A message as the event that the observer expects. */
+    private record TopicEvent(@Nullable Object event, TopicObserver by)
+            implements EventContext<Object>, EventMetadata {
+
+        @Override
+        public @Nullable Object getEvent() {
+            return event;
+        }
+
+        @Override
+        public EventMetadata getMetadata() {
+            return this;
+        }
+
+        @Override
+        public Set<Annotation> getQualifiers() {
+            return Set.of(by.annotation());
+        }
+
+        @Override
+        public @Nullable InjectionPoint getInjectionPoint() {
+            return null;
+        }
+
+        @Override
+        public Type getType() {
+            return by.observer().getObservedType();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.client.ClientThreads;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/**
+ * An application that uses MPREG, as its injected client sees it.
+ *
+ * @param name its name in the node's monitor
+ * @param settings its settings for reaching the node
+ * @param threads the threads for its listeners and functions
+ * @param context runs a task on the calling thread, in the application's context
+ * @param codec the codec for its values
+ */
+public record Application(
+        String name,
+        ApplicationSettings settings,
+        ClientThreads threads,
+        Executor context,
+        ApplicationCodec codec)
+        implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(Application.class.getName());
+    private static final String UNNAMED = "application";
+
+    /**
+     * Captures the application of the calling thread.
+     *
+     * @throws io.mpreg.api.MpregConfigException if its settings are invalid
+     */
+    public static Application capture() {
+        ClassLoader loader = contextLoader();
+        Configuration configuration = Configuration.of(loader);
+        ApplicationSettings settings = ApplicationSettings.read(configuration);
+        ApplicationSettings.KEYS
+                .unknown(configuration.names())
+                .forEach(key -> LOG.log(System.Logger.Level.WARNING, "{0}", key));
+        ApplicationCodec codec = Codecs.standard(loader);
+        try {
+            ManagedThreads managed = ManagedThreads.capture();
+            return new Application(lookUpName(), settings, managed, managed.context(), codec);
+        } catch (NamingException | LinkageError | RuntimeException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "no managed threads, the client makes its own: {0}",
+                    e.toString());
+            Executor context = task -> within(loader, task);
+            return new Application(
+                    lookUpName(),
+                    settings,
+                    new UnmanagedThreads(ClientThreads.own(), context),
+                    context,
+                    codec);
+        }
+    }
+
+    /** Returns the class loader of the calling thread's application. */
+    public static ClassLoader contextLoader() {
+        return Optional.ofNullable(Thread.currentThread().getContextClassLoader())
+                .orElseGet(Application.class::getClassLoader);
+    }
+
+    private static String lookUpName() {
+        return lookup("java:app/AppName")
+                .or(() -> lookup("java:module/ModuleName"))
+                .orElse(UNNAMED);
+    }
+
+    private static Optional<String> lookup(String name) {
+        try {
+            return Optional.ofNullable(InitialContext.<String>doLookup(name));
+        } catch (NamingException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "{0} is not there: {1}", name, e.toString());
+            return Optional.empty();
+        }
+    }
+
+    private static void within(ClassLoader loader, Runnable task) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            task.run();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.close();
+        codec.close();
+    }
+}

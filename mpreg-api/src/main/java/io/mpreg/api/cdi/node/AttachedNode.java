@@ -1,0 +1,21 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.spi.MpregNode;
+import java.util.Optional;
+
+/**
+ * A node that the application has found.
+ *
+ * @param client the client of the node
+ * @param attachment the kind of attachment
+ * @param node the node itself, if the API classes are shared
+ */
+public record AttachedNode(MpregClient client, Attachment attachment, Optional<MpregNode> node) {
+
+    /** Returns whether the client calls the given node directly. */
+    boolean leadsTo(Optional<MpregNode> other) {
+        return node.isPresent() && other.isPresent() && node.get() == other.get();
+    }
+}

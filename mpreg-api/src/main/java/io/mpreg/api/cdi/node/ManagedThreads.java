@@ -1,0 +1,63 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.client.ClientThreads;
+import jakarta.enterprise.concurrent.ContextService;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/**
+ * The server's threads, in the context of one application.
+ *
+ * <p>A managed executor gives a task the context of its submitter, which is often the node. The
+ * application's context is therefore captured once, on an application thread.
+ *
+ * @param executor the managed executor
+ * @param context runs a task on the calling thread, in the application's context
+ * @param clock the client's own timer, clock and connection threads. A server may stop its timers
+ *     before the application, whose requests would then never time out
+ */
+record ManagedThreads(Executor executor, Executor context, ClientThreads clock)
+        implements ClientThreads {
+
+    /**
+     * Captures the executor and context of the calling thread's component.
+     *
+     * @throws NamingException if the thread runs no component, or the server has no managed
+     *     executor
+     */
+    static ManagedThreads capture() throws NamingException {
+        ManagedExecutorService executor =
+                InitialContext.doLookup("java:comp/DefaultManagedExecutorService");
+        ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");
+        return new ManagedThreads(executor, contexts.currentContextExecutor(), ClientThreads.own());
+    }
+
+    @Override
+    public Executor callbacks() {
+        return task -> executor.execute(() -> context.execute(task));
+    }
+
+    @Override
+    public Runnable after(Duration delay, Runnable action) {
+        return clock.after(delay, action);
+    }
+
+    @Override
+    public boolean dedicate(Runnable work) {
+        return clock.dedicate(work);
+    }
+
+    @Override
+    public long millis() {
+        return clock.millis();
+    }
+
+    /** Closes the client's own threads. The executor belongs to the server. */
+    @Override
+    public void close() {
+        clock.close();
+    }
+}

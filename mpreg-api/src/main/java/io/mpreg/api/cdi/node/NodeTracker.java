@@ -1,0 +1,316 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Registration;
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.spi.Bridge;
+import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.client.ConnectionState;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.wire.Millis;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the node of one application: finds it on first use, and again after it is replaced.
+ *
+ * <p><b>Threads.</b> Thread-safe. The thread that publishes a node never runs node or application
+ * code from here.
+ */
+public final class NodeTracker implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(NodeTracker.class.getName());
+
+    private final Supplier<Application> capture;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private final List<AutoCloseable> observers = new ArrayList<>();
+    private final AtomicReference<@Nullable AttachedNode> attached = new AtomicReference<>();
+    private final TrackedRegistrations registrations = new TrackedRegistrations(this);
+    private volatile boolean closed;
+    private volatile @Nullable Application application;
+    private @Nullable NodeLocator locator;
+
+    /**
+     * Creates a tracker.
+     *
+     * @param capture captures the application of the calling thread
+     */
+    public NodeTracker(Supplier<Application> capture) {
+        this.capture = capture;
+    }
+
+    /** Returns the client of the node, waiting a bounded time for a node. */
+    public MpregClient client() {
+        return attach().client();
+    }
+
+    /** Returns the node, waiting a bounded time for one. */
+    public AttachedNode attach() {
+        AttachedNode now = attached.get();
+        return now != null ? now : awaitNode();
+    }
+
+    /**
+     * Returns whether registrations are direct method calls. Otherwise they end with their
+     * connection.
+     */
+    public boolean isDirect() {
+        AttachedNode now = attached.get();
+        return now == null || now.attachment() == Attachment.SHARED;
+    }
+
+    boolean isCurrent(AttachedNode node) {
+        return attached.get() == node;
+    }
+
+    /** Returns the node if there is one, without waiting. */
+    public Optional<AttachedNode> tryAttach() {
+        AttachedNode known = attached.get();
+        if (known != null) {
+            return Optional.of(known);
+        }
+        application();
+        lock.lock();
+        try {
+            return Optional.ofNullable(findLocked());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the client of the node if it is reachable now, without waiting. */
+    public Optional<MpregClient> connectedClient() {
+        return tryAttach()
+                .map(AttachedNode::client)
+                .filter(
+                        client ->
+                                !(client instanceof RemoteMpregClient remote)
+                                        || remote.state() == ConnectionState.CONNECTED);
+    }
+
+    /** Registers with the current node now, and with every node that replaces it. */
+    public <R extends Registration> TrackedRegistration<R> register(
+            TrackedRegistration<R> tracked) {
+        attach();
+        registrations.add(tracked);
+        try {
+            boolean placed = false;
+            while (!placed) {
+                placed = tracked.registerWith(attach(), this::isCurrent);
+            }
+        } catch (RuntimeException e) {
+            forget(tracked);
+            throw e;
+        }
+        return tracked;
+    }
+
+    /**
+     * Registers in the background as soon as there is a node, and with every node that replaces it.
+     */
+    public void registerLater(List<? extends TrackedRegistration<?>> more) {
+        more.forEach(registrations::add);
+        execute(this::refresh);
+    }
+
+    public void forget(TrackedRegistration<?> tracked) {
+        registrations.remove(tracked);
+    }
+
+    /**
+     * Returns the application, which the first call captures from its thread.
+     *
+     * @throws MpregException {@link ErrorCode#BAD_CONFIGURATION} if its settings are invalid
+     */
+    public Application application() {
+        Application known = application;
+        if (known != null) {
+            return known;
+        }
+        lock.lock();
+        try {
+            Application again = application;
+            if (again != null) {
+                return again;
+            }
+            if (closed) {
+                throw stopping();
+            }
+            Application here = capture.get();
+            locator = new NodeLocator(here);
+            observers.add(NodeRegistry.onChange(this::nodeChanged));
+            observers.add(Bridge.onPublished(this::nodeChanged));
+            application = here;
+            return here;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Runs a task on an application thread.
+     *
+     * @return false if the executor refuses it, as it does while the application stops
+     */
+    public boolean execute(Runnable task) {
+        try {
+            application().threads().callbacks().execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the application gives no thread", e);
+            return false;
+        }
+    }
+
+    /** Runs a task on an application thread after a delay. */
+    void executeLater(Duration delay, Runnable task) {
+        try {
+            application().threads().after(delay, () -> execute(task));
+        } catch (RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the application is stopping", e);
+        }
+    }
+
+    /** Runs on the thread that publishes or withdraws a node. */
+    private void nodeChanged() {
+        AttachedNode now = attached.get();
+        if (now != null
+                && now.attachment() == Attachment.SHARED
+                && !now.leadsTo(NodeRegistry.current())) {
+            attached.compareAndSet(now, null);
+        }
+        if (closed) {
+            return;
+        }
+        try {
+            execute(this::refresh);
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the application cannot look for its node", e);
+        }
+    }
+
+    /** Looks for a node, and makes the registrations that it lacks. */
+    void refresh() {
+        AttachedNode found;
+        lock.lock();
+        try {
+            found = findLocked();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+        if (found != null) {
+            registrations.registerWith(found);
+        }
+    }
+
+    private AttachedNode awaitNode() {
+        Duration patience = application().settings().patience();
+        long left = Millis.bounded(patience).toNanos();
+        lock.lock();
+        try {
+            while (true) {
+                AttachedNode found = findLocked();
+                if (found != null) {
+                    return found;
+                }
+                if (closed) {
+                    throw stopping();
+                }
+                if (left <= 0) {
+                    throw noNodeFound(patience);
+                }
+                left = changed.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw MpregException.of(
+                    ErrorCode.CANCELLED, "interrupted while waiting for a node", Map.of(), e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private @Nullable AttachedNode findLocked() {
+        AttachedNode now = attached.get();
+        NodeLocator open = locator;
+        if (now != null || closed || open == null) {
+            return now;
+        }
+        AttachedNode found = open.find().orElse(null);
+        attached.set(found);
+        return found;
+    }
+
+    private MpregException noNodeFound(Duration patience) {
+        String name = application().name();
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "application '"
+                        + name
+                        + "' has found no node within "
+                        + patience
+                        + ": "
+                        + NodeLocator.describeSearch()
+                        + ". Deploy mpreg.ear in this server, or look in the log why it has not"
+                        + " started; or set "
+                        + ApplicationSettings.URL
+                        + " to the ws:// or wss:// address of a node elsewhere",
+                Map.of("application", name, "waitedMs", patience.toMillis()));
+    }
+
+    private static MpregException stopping() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE, "the application is stopping, its client is closed");
+    }
+
+    @Override
+    public void close() {
+        Application used;
+        NodeLocator open;
+        lock.lock();
+        try {
+            closed = true;
+            used = application;
+            open = locator;
+            locator = null;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+        observers.forEach(NodeTracker::end);
+        observers.clear();
+        registrations.close(!isDirect());
+        AttachedNode last = attached.getAndSet(null);
+        if (open != null) {
+            open.close();
+        }
+        if (last != null && used != null) {
+            last.node().ifPresent(node -> node.left(used.name()));
+        }
+        if (used != null) {
+            used.close();
+        }
+    }
+
+    private static void end(AutoCloseable observer) {
+        try {
+            observer.close();
+        } catch (Exception e) {
+            LOG.log(System.Logger.Level.DEBUG, "an observer was gone", e);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Registration;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.topic.Subscription;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A function, subscription or consumer that is registered again when its node is replaced.
+ *
+ * <p><b>Threads.</b> Thread-safe. Closing waits briefly for a registration in flight. If that takes
+ * longer, the registering thread closes it afterwards.
+ */
+public final class TrackedRegistration<R extends Registration> {
+
+    private static final System.Logger LOG = System.getLogger(TrackedRegistration.class.getName());
+
+    private static final long CLOSE_TIMEOUT_MS = 1000;
+
+    private final String description;
+    private final Registrar<R> registrar;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final AtomicBoolean open = new AtomicBoolean(true);
+    private volatile @Nullable Registered<R> registered;
+    private volatile boolean abandoned;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /**
+     * Creates a registration that no node has yet.
+     *
+     * @param description a description for the log, such as {@code subscription to orders.#}
+     */
+    public TrackedRegistration(String description, Registrar<R> registrar) {
+        this.description = description;
+        this.registrar = registrar;
+    }
+
+    /** Registers with a node. */
+    @FunctionalInterface
+    public interface Registrar<R> {
+
+        /**
+         * Registers with the client's node.
+         *
+         * @param id the id at the previous node, which must be reused
+         */
+        R register(MpregClient client, Optional<String> id);
+    }
+
+    private record Registered<R>(AttachedNode at, R registration) {}
+
+    String description() {
+        return description;
+    }
+
+    boolean isOpen() {
+        return open.get();
+    }
+
+    boolean isAt(AttachedNode node) {
+        Registered<R> now = registered;
+        return now != null && now.at() == node;
+    }
+
+    public String id() {
+        return current().id();
+    }
+
+    /** Returns the registration at the most recent node. */
+    public R current() {
+        Registered<R> now = registered;
+        if (now == null) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, description + " is not in place yet");
+        }
+        return now.registration();
+    }
+
+    /**
+     * Registers with a node, unless that is done already.
+     *
+     * @param isCurrent tests whether the node is still current, because a slow caller may bring a
+     *     replaced one
+     * @return false if the node is no longer current
+     */
+    boolean registerWith(AttachedNode node, Predicate<AttachedNode> isCurrent) {
+        lock.lock();
+        try {
+            if (!isCurrent.test(node)) {
+                return false;
+            }
+            if (!open.get() || isAt(node)) {
+                return true;
+            }
+            Registered<R> before = registered;
+            Optional<String> id =
+                    Optional.ofNullable(before).map(Registered::registration).map(Registration::id);
+            if (before != null) {
+                closeQuietly(before.registration());
+            }
+            R made = registrar.register(node.client(), id);
+            registered = new Registered<>(node, made);
+            if (abandoned) {
+                closeQuietly(made);
+            } else if (made instanceof Subscription subscription) {
+                subscription.ended().whenComplete((none, failure) -> endedAt(made, failure));
+            } else if (made instanceof Consumer consumer) {
+                consumer.ended().whenComplete((none, failure) -> endedAt(made, failure));
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /*
+     * Closes this registration if the node has ended it with a failure. A stopping node ends it normally, and the next node gets it again.
+     */
+    private void endedAt(R made, @Nullable Throwable failure) {
+        Registered<R> now = registered;
+        if (failure != null
+                && now != null
+                && now.registration() == made
+                && open.compareAndSet(true, false)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has ended: {1}",
+                    description,
+                    failure.getMessage());
+            ended.completeExceptionally(failure);
+        }
+    }
+
+    /** Returns a stage that completes on close, and fails if the node ends the registration. */
+    public CompletionStage<Void> ended() {
+        return ended;
+    }
+
+    /**
+     * Ends the registration.
+     *
+     * @param closing closes the node's registration and returns whether it was open
+     * @return the result of {@code closing}; false if the registration had ended already
+     */
+    public boolean end(Predicate<R> closing) {
+        if (!open.compareAndSet(true, false)) {
+            return false;
+        }
+        boolean settled = awaitRegistration();
+        try {
+            Registered<R> now = registered;
+            return now != null && closing.test(now.registration());
+        } finally {
+            if (settled) {
+                lock.unlock();
+            }
+            ended.complete(null);
+        }
+    }
+
+    /**
+     * Waits for a registration in flight. The wait is bounded, because registering may itself wait
+     * for the listener that is closing.
+     */
+    private boolean awaitRegistration() {
+        boolean settled = false;
+        try {
+            settled = lock.tryLock(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        // A listener may also close from within the registering call, on the same thread.
+        abandoned = !settled || lock.getHoldCount() > 1;
+        return settled;
+    }
+
+    /** Stops tracking without a request to the node. The registration ends with its connection. */
+    public void detach() {
+        end(registration -> true);
+    }
+
+    /** Ends the registration and ignores failures. */
+    public void close() {
+        end(
+                registration -> {
+                    closeQuietly(registration);
+                    return true;
+                });
+    }
+
+    private void closeQuietly(Registration registration) {
+        try {
+            registration.close();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, description + " was gone with its node", e);
+        }
+    }
+}

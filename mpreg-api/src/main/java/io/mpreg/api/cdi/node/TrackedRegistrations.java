@@ -1,0 +1,110 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * All registrations of an application, and the retries of failed ones.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class TrackedRegistrations {
+
+    private static final System.Logger LOG = System.getLogger(TrackedRegistrations.class.getName());
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(30);
+
+    private final NodeTracker node;
+    private final List<TrackedRegistration<?>> all = new CopyOnWriteArrayList<>();
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean retrying = new AtomicBoolean();
+    private volatile Duration retry = FIRST_RETRY;
+    private volatile boolean closed;
+
+    TrackedRegistrations(NodeTracker node) {
+        this.node = node;
+    }
+
+    void add(TrackedRegistration<?> tracked) {
+        all.add(tracked);
+        if (closed) {
+            tracked.close();
+            all.remove(tracked);
+        }
+    }
+
+    void remove(TrackedRegistration<?> tracked) {
+        all.remove(tracked);
+    }
+
+    /** Makes the registrations that the node lacks, and schedules a retry if one fails. */
+    void registerWith(AttachedNode at) {
+        boolean complete = true;
+        for (TrackedRegistration<?> tracked : all) {
+            try {
+                tracked.registerWith(at, node::isCurrent);
+                logged.remove(tracked.description());
+            } catch (MpregUnavailableException e) {
+                // Each remaining registration would wait just as long for the node.
+                complete = false;
+                logOnce(tracked, e);
+                break;
+            } catch (RuntimeException e) {
+                complete &= isFinal(e);
+                logOnce(tracked, e);
+            }
+        }
+        if (complete) {
+            retry = FIRST_RETRY;
+        } else if (!closed && retrying.compareAndSet(false, true)) {
+            Duration delay = retry;
+            Duration twice = delay.multipliedBy(2);
+            retry = twice.compareTo(MAX_RETRY) > 0 ? MAX_RETRY : twice;
+            node.executeLater(delay, this::retryNow);
+        }
+    }
+
+    private void retryNow() {
+        retrying.set(false);
+        node.refresh();
+    }
+
+    /** Returns whether a retry at the same node would fail again. */
+    private static boolean isFinal(RuntimeException failure) {
+        return failure instanceof MpregException known && known.code() == ErrorCode.BAD_REQUEST;
+    }
+
+    private void logOnce(TrackedRegistration<?> tracked, RuntimeException failure) {
+        if (closed || !logged.add(tracked.description())) {
+            return;
+        }
+        LOG.log(
+                isFinal(failure) ? System.Logger.Level.ERROR : System.Logger.Level.WARNING,
+                isFinal(failure)
+                        ? "{0} is refused by the node: {1}"
+                        : "{0} is not in place and will be tried again: {1}",
+                tracked.description(),
+                failure instanceof MpregException known
+                        ? known.code().id() + " " + known.getMessage()
+                        : failure.toString());
+    }
+
+    /**
+     * Ends all registrations.
+     *
+     * @param byConnection whether they end with a connection and need no request each
+     */
+    void close(boolean byConnection) {
+        closed = true;
+        all.forEach(byConnection ? TrackedRegistration::detach : TrackedRegistration::close);
+        all.clear();
+        logged.clear();
+    }
+}

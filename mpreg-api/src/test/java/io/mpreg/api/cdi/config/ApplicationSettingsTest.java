@@ -1,0 +1,114 @@
+package io.mpreg.api.cdi.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.MpregConfigException;
+import io.mpreg.client.RemoteOptions;
+import io.mpreg.wire.DurationText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ApplicationSettingsTest {
+
+    private static ApplicationSettings read(Map<String, String> values) {
+        return ApplicationSettings.read(key -> Optional.ofNullable(values.get(key)));
+    }
+
+    @Test
+    void withoutAnythingANodeInThisJvmIsMeant() {
+        ApplicationSettings settings = read(Map.of());
+        assertThat(settings.remote()).isEmpty();
+        assertThat(settings.patience()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(read(Map.of(ApplicationSettings.URL, " ")).remote()).isEmpty();
+    }
+
+    @Test
+    void anAddressAndItsOptions(@TempDir Path folder) throws Exception {
+        Path password = Files.writeString(folder.resolve("password"), "secret\n");
+        Path token = Files.writeString(folder.resolve("token"), "abc");
+        RemoteOptions options =
+                read(Map.of(
+                                ApplicationSettings.URL, "ws://a/ws, ws://b/ws",
+                                ApplicationSettings.USER, "user",
+                                ApplicationSettings.PASSWORD_FILE, password.toString(),
+                                ApplicationSettings.TIMEOUT, "5s",
+                                ApplicationSettings.PATIENCE, "PT2S"))
+                        .remote()
+                        .orElseThrow();
+        assertThat(options.urls()).hasSize(2);
+        assertThat(options.timeout()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(options.patience()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(header(options)).isEqualTo("Basic dXNlcjpzZWNyZXQ=");
+        RemoteOptions bearer =
+                read(Map.of(
+                                ApplicationSettings.URL,
+                                "ws://a/ws",
+                                ApplicationSettings.TOKEN_FILE,
+                                token.toString()))
+                        .remote()
+                        .orElseThrow();
+        assertThat(header(bearer)).isEqualTo("Bearer abc");
+        assertThat(bearer.tls()).isEmpty();
+        // The next connection uses the rotated token.
+        Files.writeString(token, "def");
+        assertThat(header(bearer)).isEqualTo("Bearer def");
+        Files.delete(token);
+        assertThatThrownBy(() -> header(bearer))
+                .isInstanceOf(MpregConfigException.class)
+                .hasMessageContaining("mpreg.client.token-file: the file");
+    }
+
+    private static String header(RemoteOptions options) {
+        return options.credentials().orElseThrow().header();
+    }
+
+    @Test
+    void everyProblemIsTold() {
+        assertThatThrownBy(
+                        () ->
+                                read(
+                                        Map.of(
+                                                ApplicationSettings.URL, "http://a",
+                                                ApplicationSettings.TIMEOUT, "soon",
+                                                ApplicationSettings.PATIENCE, "-1s")))
+                .isInstanceOf(MpregConfigException.class)
+                .hasMessageContaining("mpreg.client.url: ")
+                .hasMessageContaining("mpreg.client.timeout is 'soon'")
+                .hasMessageContaining("mpreg.client.patience is '-1s'");
+        assertThatThrownBy(
+                        () ->
+                                read(
+                                        Map.of(
+                                                ApplicationSettings.URL,
+                                                "ws://a",
+                                                ApplicationSettings.USER,
+                                                "u")))
+                .hasMessageContaining("belong together, one is missing");
+        assertThatThrownBy(
+                        () ->
+                                read(
+                                        Map.of(
+                                                ApplicationSettings.URL, "ws://a",
+                                                ApplicationSettings.TOKEN_FILE, "/nowhere")))
+                .hasMessageContaining(
+                        "mpreg.client.token-file: the file '/nowhere' cannot be read");
+    }
+
+    @Test
+    void durationsAsPeopleWriteThem() {
+        assertThat(DurationText.parse("500ms")).contains(Duration.ofMillis(500));
+        assertThat(DurationText.parse("30S")).contains(Duration.ofSeconds(30));
+        assertThat(DurationText.parse("5m")).contains(Duration.ofMinutes(5));
+        assertThat(DurationText.parse("1d")).contains(Duration.ofDays(1));
+        assertThat(DurationText.parse("PT1H")).contains(Duration.ofHours(1));
+        assertThat(DurationText.parse("0s")).isEmpty();
+        assertThat(DurationText.parse("10")).isEmpty();
+        assertThat(DurationText.parse("999999999999d")).isEmpty();
+    }
+}
