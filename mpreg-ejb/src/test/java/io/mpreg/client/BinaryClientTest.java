@@ -22,7 +22,7 @@ import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.Dialect;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.time.Clock;

@@ -7,7 +7,7 @@ import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.node.NodeSettings;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import io.mpreg.engine.cache.CacheSettings;
 import io.mpreg.engine.cache.CoordinationSettings;
 import io.mpreg.engine.monitor.Level;
 import io.mpreg.engine.monitor.MonitorSettings;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;

@@ -3,7 +3,7 @@ package io.mpreg.ejb.config;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.SessionSettings;
 import io.mpreg.engine.transport.BreakerSettings;
 import io.mpreg.engine.transport.LinkSettings;

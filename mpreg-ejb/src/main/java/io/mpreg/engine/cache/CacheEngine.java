@@ -10,7 +10,7 @@ import io.mpreg.engine.cache.peer.Peers;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
@@ -45,7 +45,7 @@ public final class CacheEngine implements AutoCloseable {
     private final PeerInbox inbox;
     private final Figures figures;
     private final Set<Registration> rules = ConcurrentHashMap.newKeySet();
-    private final Receiver foreign;
+    private final RouteReceiver foreign;
     private volatile Timers.@Nullable Timer timer;
 
     /** The cache of a node on its own. */

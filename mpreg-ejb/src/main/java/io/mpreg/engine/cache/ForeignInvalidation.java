@@ -2,7 +2,7 @@ package io.mpreg.engine.cache;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class ForeignInvalidation implements Receiver {
+final class ForeignInvalidation implements RouteReceiver {
 
     private final String cluster;
     private final Cascade cascade;

@@ -1,7 +1,7 @@
 package io.mpreg.engine.cache;
 
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class InvalidationRule implements Receiver {
+final class InvalidationRule implements RouteReceiver {
 
     private final String id;
     private final String region;

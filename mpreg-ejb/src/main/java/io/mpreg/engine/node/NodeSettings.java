@@ -4,7 +4,7 @@ import io.mpreg.engine.cache.CacheSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.JournalSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngineSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;

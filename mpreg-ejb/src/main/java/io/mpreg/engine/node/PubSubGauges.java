@@ -1,9 +1,9 @@
 package io.mpreg.engine.node;
 
 import io.mpreg.engine.monitor.NodeMonitor;
-import io.mpreg.engine.pubsub.DropReason;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeStatistics;
+import io.mpreg.engine.pubsub.spi.DropReason;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 

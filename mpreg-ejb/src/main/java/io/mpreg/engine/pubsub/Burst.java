@@ -1,5 +1,7 @@
 package io.mpreg.engine.pubsub;
 
+import io.mpreg.engine.pubsub.publish.Publisher;
+
 /**
  * Publications that come in one go, such as those of one frame: nobody else's message comes between
  * them, listeners are seen to when all of them are in the mailboxes, and all have one time, so that
@@ -12,9 +14,9 @@ package io.mpreg.engine.pubsub;
  */
 public final class Burst {
 
-    private final Publishing publishing;
+    private final Publisher publishing;
 
-    Burst(Publishing publishing) {
+    Burst(Publisher publishing) {
         this.publishing = publishing;
     }
 

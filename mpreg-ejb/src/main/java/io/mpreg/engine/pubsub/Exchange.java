@@ -13,6 +13,22 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.pubsub.backlog.Backlog;
+import io.mpreg.engine.pubsub.backlog.BacklogReplay;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
+import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
+import io.mpreg.engine.pubsub.deliver.Subscriptions;
+import io.mpreg.engine.pubsub.durable.DurableNames;
+import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
+import io.mpreg.engine.pubsub.publish.MemoryPressure;
+import io.mpreg.engine.pubsub.publish.Publisher;
+import io.mpreg.engine.pubsub.spi.Drop;
+import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.pubsub.spi.PatternSet;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
@@ -41,12 +57,12 @@ public final class Exchange implements AutoCloseable {
 
     private static final Duration SWEEP = Duration.ofSeconds(30);
 
-    private final Hub hub;
+    private final ExchangeContext hub;
     private final Backlog backlog;
     private final Subscriptions subscriptions;
-    private final Durables durables;
-    private final Publishing publishing;
-    private final KeptPublications kept;
+    private final DurableNames durables;
+    private final Publisher publishing;
+    private final GuaranteedPublisher kept;
     private final Burst burst;
     private volatile @Nullable Function<ClientContext, QueueClient> queues;
     private volatile boolean closed;
@@ -84,13 +100,14 @@ public final class Exchange implements AutoCloseable {
             Monitor monitor,
             DurableStore store,
             MemoryBudget memory) {
-        this.hub = new Hub(settings, node, platform, ulids, router, monitor, memory);
+        this.hub = new ExchangeContext(settings, node, platform, ulids, router, monitor, memory);
         this.backlog = new Backlog(settings, platform.clock(), hub.sequencer, memory);
         this.subscriptions = new Subscriptions(hub);
-        this.durables = new Durables(hub, subscriptions, store);
+        this.durables = new DurableNames(hub, subscriptions, store);
         this.publishing =
-                new Publishing(hub, backlog, new Relief(hub, backlog, subscriptions::stream));
-        this.kept = new KeptPublications(hub, publishing);
+                new Publisher(
+                        hub, backlog, new MemoryPressure(hub, backlog, subscriptions::stream));
+        this.kept = new GuaranteedPublisher(hub, publishing);
         this.burst = new Burst(publishing);
         durables.restore();
         sweepLater();
@@ -129,7 +146,7 @@ public final class Exchange implements AutoCloseable {
 
     /** What was done since the start. */
     public ExchangeStatistics statistics() {
-        hub.sweep.now();
+        hub.sweep.flush();
         return new ExchangeStatistics(
                 hub.published.get(),
                 hub.delivered.sum(),
@@ -144,7 +161,7 @@ public final class Exchange implements AutoCloseable {
 
     /** The last messages that subscribers did not get, the oldest first. */
     public List<Drop> drops() {
-        hub.sweep.now();
+        hub.sweep.flush();
         return hub.drops.last();
     }
 
@@ -186,9 +203,9 @@ public final class Exchange implements AutoCloseable {
     }
 
     /** What a subscriber asks for, checked as far as it is not a matter of what is there. */
-    Terms terms(ClientContext context, SubscriptionSpec spec) {
+    SubscriptionTerms terms(ClientContext context, SubscriptionSpec spec) {
         checkOpen();
-        Terms terms = Terms.of(spec, hub.settings);
+        SubscriptionTerms terms = SubscriptionTerms.of(spec, hub.settings);
         terms.check(context.caller());
         return terms;
     }
@@ -198,17 +215,17 @@ public final class Exchange implements AutoCloseable {
      *
      * @param before the subscription whose place it takes; null if there is none
      */
-    Place subscribe(
+    SubscriptionHandle subscribe(
             ClientContext context,
             SubscriptionSpec spec,
-            Terms terms,
+            SubscriptionTerms terms,
             Type type,
             MessageListener<Object> listener,
-            @Nullable Place before) {
+            @Nullable SubscriptionHandle before) {
         String id = spec.id().orElseGet(() -> hub.ulids.next().toString());
-        Outlet outlet = new Outlet(hub, context, id, type, listener);
-        Replay replay = new Replay(hub, backlog, spec, terms);
-        Place place =
+        ListenerAdapter outlet = new ListenerAdapter(hub, context, id, type, listener);
+        BacklogReplay replay = new BacklogReplay(hub, backlog, spec, terms);
+        SubscriptionHandle place =
                 spec.durable().isPresent()
                         ? durables.attach(
                                 owner(context.caller()) + '\n' + spec.durable().get(),
@@ -233,28 +250,28 @@ public final class Exchange implements AutoCloseable {
         return newest;
     }
 
-    private Place open(
+    private SubscriptionHandle open(
             SubscriptionSpec spec,
-            Terms terms,
-            Outlet outlet,
-            Replay replay,
-            @Nullable Place before) {
-        Subscriber known = before == null ? null : before.leaving();
+            SubscriptionTerms terms,
+            ListenerAdapter outlet,
+            BacklogReplay replay,
+            @Nullable SubscriptionHandle before) {
+        Subscriber known = before == null ? null : before.nonDurable();
         if (before != null && known != null) {
             OptionalInt replayed =
-                    subscriptions.replace(known, before.outlet(), spec, terms, outlet, replay);
+                    subscriptions.replace(known, before.listener(), spec, terms, outlet, replay);
             if (replayed.isPresent()) {
-                return new Place(
+                return new SubscriptionHandle(
                         outlet, known, replayed.getAsInt(), false, subscriptions.leaving());
             }
         }
-        subscriptions.takeRoom(before);
+        subscriptions.reserveSlot(before);
         if (before != null) {
             before.unsubscribe();
         }
         Subscriber subscriber = new Subscriber(hub, terms, outlet, null, subscriptions.closing());
         int replayed = subscriptions.open(subscriber, spec, replay, null);
-        return new Place(outlet, subscriber, replayed, false, subscriptions.leaving());
+        return new SubscriptionHandle(outlet, subscriber, replayed, false, subscriptions.leaving());
     }
 
     private static String owner(Caller caller) {

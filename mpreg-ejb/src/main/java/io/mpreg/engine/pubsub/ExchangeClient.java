@@ -13,6 +13,8 @@ import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -37,7 +39,7 @@ final class ExchangeClient implements TopicClient {
 
     private final Exchange exchange;
     private final ClientContext context;
-    private final Map<String, Place> subscriptions = new ConcurrentHashMap<>();
+    private final Map<String, SubscriptionHandle> subscriptions = new ConcurrentHashMap<>();
     private volatile @Nullable Optional<QueueClient> queues;
 
     /** With how many subscriptions those that are over are looked for. */
@@ -114,20 +116,20 @@ final class ExchangeClient implements TopicClient {
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
         @SuppressWarnings("unchecked") // the codec makes what the type says
         MessageListener<Object> any = (MessageListener<Object>) listener;
-        Terms terms = exchange.terms(context, spec);
+        SubscriptionTerms terms = exchange.terms(context, spec);
         if (spec.id().isEmpty()) {
             return exchange.subscribe(context, spec, terms, type, any, null);
         }
         String id = spec.id().get();
-        Place before = subscriptions.get(id);
-        Place place = exchange.subscribe(context, spec, terms, type, any, before);
-        Place replaced = subscriptions.put(id, place);
+        SubscriptionHandle before = subscriptions.get(id);
+        SubscriptionHandle place = exchange.subscribe(context, spec, terms, type, any, before);
+        SubscriptionHandle replaced = subscriptions.put(id, place);
         if (replaced != before) {
             // Another thread was quicker under that id.
             end(replaced);
         }
         if (subscriptions.size() >= tidyAt) {
-            subscriptions.values().removeIf(Place::isOver);
+            subscriptions.values().removeIf(SubscriptionHandle::isOver);
             tidyAt = Math.max(TIDY_FROM, 2 * subscriptions.size());
         }
         return place;
@@ -152,7 +154,7 @@ final class ExchangeClient implements TopicClient {
                 .toList();
     }
 
-    private static void end(@Nullable Place place) {
+    private static void end(@Nullable SubscriptionHandle place) {
         if (place != null) {
             place.unsubscribe();
         }

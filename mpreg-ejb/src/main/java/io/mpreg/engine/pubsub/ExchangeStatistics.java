@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub;
 
+import io.mpreg.engine.pubsub.spi.DropReason;
 import java.util.Map;
 
 /**

@@ -11,7 +11,7 @@ import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.route.Lane;
+import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
@@ -311,7 +311,7 @@ final class LocalConsumer implements Consumer, Runnable {
         live.hub().trail.delivered(live.topics(), delivery, content, waited);
         // Tells the router now and then how long messages take.
         if ((handed++ & SAMPLED) == 0 && waited >= 0) {
-            live.hub().router.measured(Lane.QUEUE, waited);
+            live.hub().router.measured(TrafficClass.QUEUE, waited);
         }
         try {
             delivery.body(body(content.payload()));

@@ -22,12 +22,12 @@ final class Explainer {
     private static final InterestKind QUEUE = InterestKind.QUEUE_BINDING;
 
     private final NodeInfo node;
-    private final BiFunction<TopicName, MessageKind, Selection> decision;
+    private final BiFunction<TopicName, MessageKind, RouteSelection> decision;
 
     /**
      * @param decision what the router decides about a message
      */
-    Explainer(NodeInfo node, BiFunction<TopicName, MessageKind, Selection> decision) {
+    Explainer(NodeInfo node, BiFunction<TopicName, MessageKind, RouteSelection> decision) {
         this.node = node;
         this.decision = decision;
     }
@@ -41,15 +41,15 @@ final class Explainer {
     Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee) {
         MessageKind asked = kind.orElse(MessageKind.PUBSUB);
         boolean kept = asked == MessageKind.PUBSUB && guarantee != Guarantee.FIRE_AND_FORGET;
-        Selection first = decision.apply(topic, asked);
-        List<Selection> all = new ArrayList<>(List.of(first));
+        RouteSelection first = decision.apply(topic, asked);
+        List<RouteSelection> all = new ArrayList<>(List.of(first));
         if (kept) {
             all.add(decision.apply(topic, MessageKind.QUEUE));
         }
         List<Explanation.Receiver> receivers = new ArrayList<>();
         Set<Interest> told = new HashSet<>();
         double latency = 0;
-        for (Selection selection : all) {
+        for (RouteSelection selection : all) {
             RouteResult result = selection.result(0);
             latency = Math.max(latency, result.estimatedLatencyMs());
             for (Target target : result.targets()) {
@@ -61,9 +61,9 @@ final class Explainer {
         // Of queues the second decision tells more.
         List<Explanation.Exclusion> excluded = new ArrayList<>();
         for (int i = all.size() - 1; i >= 0; i--) {
-            for (Selection.LeftOut out : all.get(i).leftOut()) {
-                boolean isOther = kept && i > 0 && out.filed().interest().kind() != QUEUE;
-                if (!isOther && told.add(out.filed().interest())) {
+            for (RouteSelection.Excluded out : all.get(i).excluded()) {
+                boolean isOther = kept && i > 0 && out.match().interest().kind() != QUEUE;
+                if (!isOther && told.add(out.match().interest())) {
                     excluded.add(exclusion(out));
                 }
             }
@@ -84,15 +84,15 @@ final class Explainer {
                 why(target));
     }
 
-    private Explanation.Exclusion exclusion(Selection.LeftOut out) {
-        Interest interest = out.filed().interest();
+    private Explanation.Exclusion exclusion(RouteSelection.Excluded out) {
+        Interest interest = out.match().interest();
         Reach reach = interest.reach();
         return new Explanation.Exclusion(
                 interest.system(),
                 interest.id(),
                 reach.node().isEmpty() ? node.node() : reach.node(),
                 reach.cluster().isEmpty() ? node.cluster() : reach.cluster(),
-                out.filed().pattern().value(),
+                out.match().pattern().value(),
                 out.reason());
     }
 

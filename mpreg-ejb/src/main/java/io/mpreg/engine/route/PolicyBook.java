@@ -15,7 +15,7 @@ import java.util.Map;
 public final class PolicyBook {
 
     /** How many policies there may be. */
-    static final int MOST = 1_000;
+    static final int MAX_POLICIES = 1_000;
 
     /**
      * A policy and its place.
@@ -43,8 +43,9 @@ public final class PolicyBook {
      */
     public synchronized boolean put(Entry entry) {
         String id = entry.policy.id();
-        if (!entries.containsKey(id) && entries.size() >= MOST) {
-            throw MpregLimitException.of("the node has " + MOST + " routing policies", MOST);
+        if (!entries.containsKey(id) && entries.size() >= MAX_POLICIES) {
+            throw MpregLimitException.of(
+                    "the node has " + MAX_POLICIES + " routing policies", MAX_POLICIES);
         }
         boolean created = entries.put(id, entry) == null;
         apply();

@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentRoutes {
 
-    private static final int PLACES = 1 << 8;
+    private static final int SLOTS = 1 << 8;
 
-    private record Recent(TopicName topic, MessageKind kind, RouteCache.Kept kept) {}
+    private record Recent(TopicName topic, MessageKind kind, RouteCache.CachedRoute kept) {}
 
     private final long lifeMillis;
-    private volatile @Nullable AtomicReferenceArray<@Nullable Recent> places;
+    private volatile @Nullable AtomicReferenceArray<@Nullable Recent> slots;
 
     RecentRoutes(long lifeMillis) {
         this.lifeMillis = lifeMillis;
     }
 
     /** The route of an earlier message of the same topic and kind; it may hold no longer. */
-    RouteCache.@Nullable Kept find(UnifiedMessage message) {
-        AtomicReferenceArray<@Nullable Recent> all = places;
+    RouteCache.@Nullable CachedRoute find(UnifiedMessage message) {
+        AtomicReferenceArray<@Nullable Recent> all = slots;
         if (all == null) {
             return null;
         }
-        Recent recent = all.getAcquire(place(message));
+        Recent recent = all.getAcquire(slot(message));
         if (recent == null || recent.topic != message.topic() || recent.kind != message.kind()) {
             return null;
         }
@@ -40,23 +40,23 @@ final class RecentRoutes {
     }
 
     /** Keeps the route of a message. */
-    void remember(UnifiedMessage message, RouteCache.Kept kept) {
-        AtomicReferenceArray<@Nullable Recent> all = places;
+    void remember(UnifiedMessage message, RouteCache.CachedRoute kept) {
+        AtomicReferenceArray<@Nullable Recent> all = slots;
         if (all == null) {
-            all = new AtomicReferenceArray<>(PLACES);
-            places = all;
+            all = new AtomicReferenceArray<>(SLOTS);
+            slots = all;
         }
-        all.setRelease(place(message), new Recent(message.topic(), message.kind(), kept));
+        all.setRelease(slot(message), new Recent(message.topic(), message.kind(), kept));
     }
 
     void forget() {
-        if (places != null) {
-            places = null;
+        if (slots != null) {
+            slots = null;
         }
     }
 
-    private static int place(UnifiedMessage message) {
+    private static int slot(UnifiedMessage message) {
         int hash = message.topic().hashCode() * 31 + message.kind().ordinal();
-        return (hash ^ hash >>> 16) & PLACES - 1;
+        return (hash ^ hash >>> 16) & SLOTS - 1;
     }
 }

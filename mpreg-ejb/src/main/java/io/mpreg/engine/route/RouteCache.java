@@ -27,19 +27,22 @@ final class RouteCache {
      * @param result the route
      * @param disabled those who would be on it if they were not disabled
      */
-    record Kept(
-            RouteResult result, List<Interest> disabled, Basis basis, RouteMeters.Tally tally) {}
+    record CachedRoute(
+            RouteResult result,
+            List<Interest> disabled,
+            Basis basis,
+            RouteMeters.Counters counters) {}
 
     /** For every so many targets more a route counts as one more, so that memory is bounded. */
     private static final int TARGETS = 64;
 
-    private final Cache<RouteKey, Kept> routes;
+    private final Cache<RouteKey, CachedRoute> routes;
     private final TopicChanges changes = new TopicChanges();
-    private final Estimates estimates;
+    private final LatencyEstimates estimates;
     private final Clock clock;
     private final RecentRoutes recent;
 
-    RouteCache(RouterSettings settings, Clock clock, Estimates estimates) {
+    RouteCache(RouterSettings settings, Clock clock, LatencyEstimates estimates) {
         this.estimates = estimates;
         this.clock = clock;
         this.recent = new RecentRoutes(settings.cacheTtl().toMillis());
@@ -47,7 +50,7 @@ final class RouteCache {
                 Caffeine.newBuilder()
                         .maximumWeight(settings.cacheRoutes())
                         .weigher(
-                                (RouteKey key, Kept kept) ->
+                                (RouteKey key, CachedRoute kept) ->
                                         1 + kept.result.targets().size() / TARGETS)
                         .expireAfterWrite(settings.cacheTtl())
                         .ticker(clock::nanos)
@@ -78,29 +81,29 @@ final class RouteCache {
     }
 
     /** The route of a message whose topic and kind say it all, if one like it came lately. */
-    @Nullable Kept recent(UnifiedMessage message) {
-        Kept kept = recent.find(message);
-        return kept != null && holds(kept, message.topic()) ? kept : null;
+    @Nullable CachedRoute recent(UnifiedMessage message) {
+        CachedRoute kept = recent.find(message);
+        return kept != null && isValid(kept, message.topic()) ? kept : null;
     }
 
     /** Makes a kept route easy to find for the next message like this one. */
-    void remember(UnifiedMessage message, Kept kept) {
+    void remember(UnifiedMessage message, CachedRoute kept) {
         recent.remember(message, kept);
     }
 
-    @Nullable Kept find(RouteKey key, TopicName topic) {
-        Kept kept = routes.getIfPresent(key);
+    @Nullable CachedRoute find(RouteKey key, TopicName topic) {
+        CachedRoute kept = routes.getIfPresent(key);
         if (kept == null) {
             return null;
         }
-        if (!holds(kept, topic)) {
+        if (!isValid(kept, topic)) {
             routes.asMap().remove(key, kept);
             return null;
         }
         return kept;
     }
 
-    void keep(RouteKey key, Kept kept) {
+    void put(RouteKey key, CachedRoute kept) {
         routes.put(key, kept);
     }
 
@@ -108,7 +111,7 @@ final class RouteCache {
         return routes.estimatedSize();
     }
 
-    private boolean holds(Kept kept, TopicName topic) {
+    private boolean isValid(CachedRoute kept, TopicName topic) {
         if (kept.basis.estimates != estimates.version() || !changes.holds(kept.basis.mark, topic)) {
             return false;
         }

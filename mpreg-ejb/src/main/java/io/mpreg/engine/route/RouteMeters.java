@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
  */
 final class RouteMeters {
 
-    private static final long LONGEST = 10_000_000_000L;
+    private static final long MAX_NANOS = 10_000_000_000L;
 
     /**
      * What a route counts as.
@@ -28,49 +28,50 @@ final class RouteMeters {
      * @param fallback whether it stays although it should leave
      * @param policy the id of the policy that was applied
      */
-    private record Sort(
+    private record Category(
             MessageKind kind, int systems, boolean federated, boolean fallback, String policy) {}
 
     /** How many routes of one sort there were: so many are counted at once. */
-    record Tally(LongAdder kept, LongAdder found) {}
+    record Counters(LongAdder hits, LongAdder misses) {}
 
-    private final Map<Sort, Tally> tallies = new ConcurrentHashMap<>();
+    private final Map<Category, Counters> byCategory = new ConcurrentHashMap<>();
     private final LongAdder computed = new LongAdder();
     private final LongAdder computing = new LongAdder();
-    private final Histogram times = new ConcurrentHistogram(LONGEST, 2);
+    private final Histogram times = new ConcurrentHistogram(MAX_NANOS, 2);
 
-    Tally tally(MessageKind kind, RouteResult result) {
+    Counters counters(MessageKind kind, RouteResult result) {
         int systems = 0;
         for (Target target : result.targets()) {
             systems |= 1 << target.interest().system().ordinal();
         }
-        Sort sort =
-                new Sort(
+        Category sort =
+                new Category(
                         kind,
                         systems,
                         result.federationRequired(),
                         !result.fallback().isEmpty(),
                         result.policy());
-        Tally known = tallies.get(sort);
+        Counters known = byCategory.get(sort);
         return known != null
                 ? known
-                : tallies.computeIfAbsent(sort, s -> new Tally(new LongAdder(), new LongAdder()));
+                : byCategory.computeIfAbsent(
+                        sort, s -> new Counters(new LongAdder(), new LongAdder()));
     }
 
     /** Counts a route that was looked for. */
-    void found(Tally tally) {
-        tally.found.increment();
+    void miss(Counters tally) {
+        tally.misses.increment();
     }
 
     /** Counts a route that was there. */
-    void kept(Tally tally) {
-        tally.kept.increment();
+    void hit(Counters tally) {
+        tally.hits.increment();
     }
 
     void computed(long nanos) {
         computed.increment();
         computing.add(nanos);
-        times.recordValue(Math.max(0, Math.min(nanos, LONGEST)));
+        times.recordValue(Math.max(0, Math.min(nanos, MAX_NANOS)));
     }
 
     /**
@@ -93,10 +94,10 @@ final class RouteMeters {
         long federated = 0;
         long fallbacks = 0;
         long hits = 0;
-        for (Map.Entry<Sort, Tally> entry : tallies.entrySet()) {
-            Sort sort = entry.getKey();
-            long kept = entry.getValue().kept.sum();
-            long all = kept + entry.getValue().found.sum();
+        for (Map.Entry<Category, Counters> entry : byCategory.entrySet()) {
+            Category sort = entry.getKey();
+            long kept = entry.getValue().hits.sum();
+            long all = kept + entry.getValue().misses.sum();
             kinds.merge(sort.kind, all, Long::sum);
             for (MpregSystem system : MpregSystem.values()) {
                 systems.merge(system, (sort.systems >> system.ordinal() & 1) * all, Long::sum);

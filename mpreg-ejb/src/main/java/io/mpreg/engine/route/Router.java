@@ -40,7 +40,7 @@ public interface Router {
     RouteResult route(TopicName topic, MessageKind kind);
 
     /**
-     * Routes a message and hands it to every {@link Receiver} that it reaches, on the calling
+     * Routes a message and hands it to every {@link RouteReceiver} that it reaches, on the calling
      * thread.
      */
     RouteResult dispatch(UnifiedMessage message);
@@ -110,7 +110,7 @@ public interface Router {
      * Tells how long a message on a lane took to its receiver, in milliseconds. Estimates of routes
      * follow what is told here.
      */
-    default void measured(Lane lane, double millis) {}
+    default void measured(TrafficClass lane, double millis) {}
 
     /** What the router has done so far. */
     default RouterStatistics statistics() {

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * @param id its id
  * @param handler what is called, on the publisher's thread
  */
-record TopicHandler(String id, Consumer<? super UnifiedMessage> handler) implements Receiver {
+record TopicHandler(String id, Consumer<? super UnifiedMessage> handler) implements RouteReceiver {
 
     @Override
     public InterestKind kind() {

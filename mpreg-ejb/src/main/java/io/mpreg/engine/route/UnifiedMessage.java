@@ -171,7 +171,7 @@ public final class UnifiedMessage {
      *
      * @return whether it was the last
      */
-    public boolean letGo() {
+    public boolean release() {
         return PLACES.decrementAndGet(this) == 0;
     }
 

@@ -29,13 +29,13 @@ public final class UnifiedRouter implements Router {
     private final NodeInfo node;
     private final RouterSettings settings;
     private final Clock clock;
-    private final TrieTable<Filed> table = new TrieTable<>();
-    private final Estimates estimates = new Estimates();
+    private final TrieTable<RouteEntry> table = new TrieTable<>();
+    private final LatencyEstimates estimates = new LatencyEstimates();
     private final RouteMeters meters = new RouteMeters();
     private final RouteCache cache;
     private final AtomicLong routes = new AtomicLong();
     private final Explainer explainer;
-    private volatile Policies policies = new Policies(List.of(), DEFAULT);
+    private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
 
     /** A router with the defaults and the clock of the machine. */
     public UnifiedRouter(NodeInfo node) {
@@ -54,7 +54,7 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public boolean add(TopicPattern pattern, Interest interest) {
-        boolean added = table.add(pattern, new Filed(pattern, interest));
+        boolean added = table.add(pattern, new RouteEntry(pattern, interest));
         if (added) {
             cache.changed(pattern);
         }
@@ -63,7 +63,7 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public boolean remove(TopicPattern pattern, Interest interest) {
-        boolean removed = table.remove(pattern, new Filed(pattern, interest));
+        boolean removed = table.remove(pattern, new RouteEntry(pattern, interest));
         if (removed) {
             cache.changed(pattern);
         }
@@ -97,14 +97,14 @@ public final class UnifiedRouter implements Router {
                         "there are two policies with the id '" + policy.id() + "'");
             }
         }
-        Policies before = policies;
-        policies = new Policies(list, DEFAULT);
+        PolicyTable before = policies;
+        policies = new PolicyTable(list, DEFAULT);
         before.list().forEach(policy -> cache.changed(policy.pattern()));
         list.forEach(policy -> cache.changed(policy.pattern()));
     }
 
     @Override
-    public void measured(Lane lane, double millis) {
+    public void measured(TrafficClass lane, double millis) {
         estimates.measured(lane, millis);
     }
 
@@ -113,13 +113,13 @@ public final class UnifiedRouter implements Router {
     @Override
     public RouteResult route(UnifiedMessage message) {
         if (isPlain(message) && !policies.byPriority()) {
-            RouteCache.Kept recent = cache.recent(message);
+            RouteCache.CachedRoute recent = cache.recent(message);
             if (recent != null) {
-                meters.kept(recent.tally());
+                meters.hit(recent.counters());
                 return recent.result();
             }
         }
-        return route(Question.of(message), message);
+        return route(RouteQuery.of(message), message);
     }
 
     /* Whether topic and kind say everything that routes depend on, but for the priority. */
@@ -130,24 +130,24 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public RouteResult route(TopicName topic, MessageKind kind) {
-        return route(Question.of(topic, kind), null);
+        return route(RouteQuery.of(topic, kind), null);
     }
 
-    private RouteResult route(Question question, @Nullable UnifiedMessage message) {
+    private RouteResult route(RouteQuery question, @Nullable UnifiedMessage message) {
         // Topics of the control plane are mostly seen once: keeping their routes helps nobody.
-        if (!question.isCommon() || question.kind() == MessageKind.CONTROL) {
+        if (!question.isCacheable() || question.kind() == MessageKind.CONTROL) {
             return compute(question, policies).result();
         }
-        Policies now = policies;
+        PolicyTable now = policies;
         TopicName topic = question.topic();
         RouteKey key =
                 new RouteKey(
                         topic,
                         question.kind(),
-                        now.byPriority() ? question.effective() : Priority.NORMAL);
-        RouteCache.Kept kept = cache.find(key, topic);
+                        now.byPriority() ? question.effectivePriority() : Priority.NORMAL);
+        RouteCache.CachedRoute kept = cache.find(key, topic);
         if (kept != null) {
-            meters.kept(kept.tally());
+            meters.hit(kept.counters());
             if (message != null) {
                 cache.remember(message, kept);
             }
@@ -157,29 +157,31 @@ public final class UnifiedRouter implements Router {
         Computed computed = compute(question, now);
         RouteResult result = computed.result;
         if (policies == now) {
-            cache.keep(
+            cache.put(
                     key,
-                    new RouteCache.Kept(
+                    new RouteCache.CachedRoute(
                             result.fromCache(), computed.disabled, basis, computed.tally));
         }
         return result;
     }
 
-    private record Computed(RouteResult result, List<Interest> disabled, RouteMeters.Tally tally) {}
+    private record Computed(
+            RouteResult result, List<Interest> disabled, RouteMeters.Counters tally) {}
 
-    private Computed compute(Question question, Policies by) {
+    private Computed compute(RouteQuery question, PolicyTable by) {
         long begun = clock.nanos();
-        Policies.Ranked policy = by.first(question.topic(), question.kind(), question.effective());
-        Selection selection = select(question, policy.policy());
+        PolicyTable.Ranked policy =
+                by.first(question.topic(), question.kind(), question.effectivePriority());
+        RouteSelection selection = select(question, policy.policy());
         RouteResult result = selection.result(routes.incrementAndGet());
-        RouteMeters.Tally tally = meters.tally(question.kind(), result);
-        meters.found(tally);
+        RouteMeters.Counters tally = meters.counters(question.kind(), result);
+        meters.miss(tally);
         meters.computed(clock.nanos() - begun);
         return new Computed(result, List.copyOf(selection.disabled()), tally);
     }
 
-    private Selection select(Question question, RoutingPolicy policy) {
-        Selection selection = new Selection(node, settings, estimates, question, policy);
+    private RouteSelection select(RouteQuery question, RoutingPolicy policy) {
+        RouteSelection selection = new RouteSelection(node, settings, estimates, question, policy);
         table.values(question.topic(), selection);
         selection.decide();
         return selection;
@@ -190,7 +192,7 @@ public final class UnifiedRouter implements Router {
         RouteResult route = route(message);
         List<Target> targets = route.targets();
         for (int i = 0; i < targets.size(); i++) {
-            if (targets.get(i).interest() instanceof Receiver receiver) {
+            if (targets.get(i).interest() instanceof RouteReceiver receiver) {
                 receiver.accept(message);
             }
         }
@@ -207,7 +209,7 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public BooleanSupplier audience(TopicName topic, MessageKind kind) {
-        return new Audience(
+        return new ReceiverProbe(
                 cache.changes(), topic, table::matches, () -> reachesAnyone(topic, kind));
     }
 
@@ -223,8 +225,8 @@ public final class UnifiedRouter implements Router {
         return explainer.explain(topic, kind, guarantee);
     }
 
-    private Selection decision(TopicName topic, MessageKind kind) {
-        Question question = Question.of(topic, kind);
-        return select(question, policies.first(topic, kind, question.effective()).policy());
+    private RouteSelection decision(TopicName topic, MessageKind kind) {
+        RouteQuery question = RouteQuery.of(topic, kind);
+        return select(question, policies.first(topic, kind, question.effectivePriority()).policy());
     }
 }

@@ -3,9 +3,9 @@ package io.mpreg.engine.session;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.pubsub.Batch;
-import io.mpreg.engine.pubsub.BatchedListener;
-import io.mpreg.engine.pubsub.LocalSubscription;
+import io.mpreg.engine.pubsub.spi.BatchedListener;
+import io.mpreg.engine.pubsub.spi.LocalSubscription;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.PushSeries;
@@ -127,7 +127,7 @@ final class Feed implements BatchedListener {
     }
 
     @Override
-    public void onMessages(Batch batch) {
+    public void onMessages(MessageBatch batch) {
         long bytes = 0;
         for (int i = 0; i < batch.count(); i++) {
             bytes += Push.size(session, id, batch.get(i));
@@ -229,7 +229,7 @@ final class Feed implements BatchedListener {
     }
 
     /** What came in one go, on its way to the outbox. */
-    private record Pushes(Feed feed, Batch batch) implements PushSeries {
+    private record Pushes(Feed feed, MessageBatch batch) implements PushSeries {
 
         @Override
         public int count() {

@@ -15,7 +15,7 @@ import io.mpreg.engine.cache.Invalidation;
 import io.mpreg.engine.cache.Trigger;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Level;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;
@@ -100,7 +100,7 @@ public final class CacheFixture {
         List<UnifiedMessage> messages = Collections.synchronizedList(new ArrayList<>());
         router.add(
                 TopicPattern.of(pattern),
-                new Receiver() {
+                new RouteReceiver() {
                     @Override
                     public void accept(UnifiedMessage message) {
                         messages.add(message);

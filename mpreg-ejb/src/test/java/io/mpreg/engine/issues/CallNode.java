@@ -16,7 +16,7 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueEngineSettings;
 import io.mpreg.engine.queue.QueueStore;

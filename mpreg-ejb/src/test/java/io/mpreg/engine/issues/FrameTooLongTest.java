@@ -3,7 +3,7 @@ package io.mpreg.engine.issues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.SessionSettings;
 import io.mpreg.engine.session.WireClient;

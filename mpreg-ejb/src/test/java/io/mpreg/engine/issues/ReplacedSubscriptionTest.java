@@ -18,7 +18,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.time.Platform;

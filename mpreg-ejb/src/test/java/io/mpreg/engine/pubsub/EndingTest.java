@@ -7,7 +7,8 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.pubsub.World.Inbox;
+import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** What a subscriber in the node's process learns of the end of its subscription. */
 class EndingTest {
 
-    private final World world = new World(PubSubSettings.defaults().buffer(2), 1);
+    private final ExchangeFixture world =
+            new ExchangeFixture(PubSubSettings.defaults().buffer(2), 1);
     private final TopicClient client = world.client();
     private final Inbox inbox = new Inbox();
     private final List<String> ends = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
@@ -41,10 +42,10 @@ class ExchangeStressTest {
         Clock clock = Clock.system();
         return new Exchange(
                 settings,
-                World.NODE,
+                ExchangeFixture.NODE,
                 new Platform(clock, timers, pool, Thread::new),
                 new UlidSource(clock, ThreadLocalRandom.current()),
-                new UnifiedRouter(World.NODE),
+                new UnifiedRouter(ExchangeFixture.NODE),
                 Monitor.OFF);
     }
 
@@ -62,7 +63,7 @@ class ExchangeStressTest {
                         .buffer(PUBLISHERS * MESSAGES)
                         .backlog(Duration.ofHours(1), 50, 1 << 20);
         Exchange exchange = exchange(settings);
-        TopicClient client = exchange.client(World.context(pool));
+        TopicClient client = exchange.client(ExchangeFixture.context(pool));
         CountDownLatch done = new CountDownLatch(PUBLISHERS);
         for (int p = 0; p < PUBLISHERS; p++) {
             String topic = "p." + p;
@@ -105,7 +106,7 @@ class ExchangeStressTest {
     @Test
     void aBlockingSubscriberGetsEverything() throws InterruptedException {
         Exchange exchange = exchange(PubSubSettings.defaults().buffer(8));
-        TopicClient client = exchange.client(World.context(pool));
+        TopicClient client = exchange.client(ExchangeFixture.context(pool));
         Watch watch = new Watch();
         client.subscribe(
                 SubscriptionSpec.of("p.*").onSlow(SlowConsumerPolicy.BLOCK),

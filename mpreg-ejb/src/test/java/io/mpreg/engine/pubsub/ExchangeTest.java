@@ -15,7 +15,9 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.pubsub.World.Inbox;
+import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
+import io.mpreg.engine.pubsub.spi.DropReason;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ExchangeTest {
 
-    private final World world = new World();
+    private final ExchangeFixture world = new ExchangeFixture();
     private final TopicClient client = world.client();
     private final Inbox inbox = new Inbox();
 
@@ -233,7 +235,7 @@ class ExchangeTest {
 
     @Test
     void aSlowSubscriberWithDisconnectIsEnded() {
-        World small = new World(PubSubSettings.defaults().buffer(2), 1);
+        ExchangeFixture small = new ExchangeFixture(PubSubSettings.defaults().buffer(2), 1);
         TopicClient topics = small.client();
         inbox.on(topics, SubscriptionSpec.of("a").onSlow(SlowConsumerPolicy.DISCONNECT));
         for (int i = 0; i < 3; i++) {
@@ -329,7 +331,7 @@ class ExchangeTest {
 
     @Test
     void aSlowSubscriberIsAnAlertOnceASecond() {
-        World small = new World(PubSubSettings.defaults().buffer(1), 1);
+        ExchangeFixture small = new ExchangeFixture(PubSubSettings.defaults().buffer(1), 1);
         TopicClient topics = small.client();
         inbox.on(topics, SubscriptionSpec.of("mpreg.monitoring.alert.warning.*"));
         new Inbox().on(topics, SubscriptionSpec.of("a").id("s"));
@@ -351,7 +353,8 @@ class ExchangeTest {
 
     @Test
     void largeMessagesFillABufferEarlier() {
-        World small = new World(PubSubSettings.defaults().bytes(100_000, 50_000), 1);
+        ExchangeFixture small =
+                new ExchangeFixture(PubSubSettings.defaults().bytes(100_000, 50_000), 1);
         TopicClient topics = small.client();
         inbox.on(topics, SubscriptionSpec.of("a"));
         SubscriptionSpec durable = SubscriptionSpec.of("a").durable("d");

@@ -10,7 +10,8 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.pubsub.World.Inbox;
+import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +23,13 @@ class PersistentNamesTest {
     private static final SubscriptionSpec SPEC =
             SubscriptionSpec.of("a.#").durable("d").persistent(true);
 
-    private final KeepingStore store = new KeepingStore();
-    private World world = new World(PubSubSettings.defaults(), 1, store);
+    private final InMemoryDurableStore store = new InMemoryDurableStore();
+    private ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     private final Inbox inbox = new Inbox();
 
     private void restart() {
         world.exchange.close();
-        world = new World(PubSubSettings.defaults(), 1, store);
+        world = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     }
 
     @Test
@@ -67,7 +68,7 @@ class PersistentNamesTest {
 
     @Test
     void aNodeWithoutAStoreRefuses() {
-        TopicClient plain = new World().client();
+        TopicClient plain = new ExchangeFixture().client();
         for (SubscriptionSpec spec : List.of(SPEC, SubscriptionSpec.of("a").persistent(true))) {
             assertThatThrownBy(() -> inbox.on(plain, spec))
                     .isInstanceOfSatisfying(
@@ -123,9 +124,9 @@ class PersistentNamesTest {
     void nothingIsLostNorLeftWhateverThePolicy() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            KeepingStore kept = new KeepingStore();
+            InMemoryDurableStore kept = new InMemoryDurableStore();
             PubSubSettings settings = PubSubSettings.defaults().buffer(1 + random.nextInt(8));
-            World node = new World(settings, seed, kept);
+            ExchangeFixture node = new ExchangeFixture(settings, seed, kept);
             SlowConsumerPolicy policy =
                     random.nextBoolean()
                             ? SlowConsumerPolicy.DROP_OLDEST
@@ -152,7 +153,7 @@ class PersistentNamesTest {
                     case 1 -> {
                         dropped += drops(node);
                         node.exchange.close();
-                        node = new World(settings, seed + step, kept);
+                        node = new ExchangeFixture(settings, seed + step, kept);
                         there = null;
                     }
                     case 2 -> node.step();
@@ -175,7 +176,7 @@ class PersistentNamesTest {
         }
     }
 
-    private static long drops(World node) {
+    private static long drops(ExchangeFixture node) {
         return node.exchange.statistics().dropped().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

@@ -9,7 +9,9 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.pubsub.World.Inbox;
+import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
+import io.mpreg.engine.pubsub.spi.DropReason;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +58,7 @@ class PubSubPropertyTest {
     @Test
     void everySubscriberGetsItsMessagesOnceAndInOrderWithAndWithoutReplay() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            World world = new World(PubSubSettings.defaults(), seed);
+            ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), seed);
             TopicClient client = world.client();
             Random random = new Random(seed);
             Map<String, String> history = new LinkedHashMap<>();
@@ -136,7 +138,8 @@ class PubSubPropertyTest {
             Random random = new Random(seed);
             int bound = 1 + random.nextInt(8);
             int count = random.nextInt(40);
-            World world = new World(PubSubSettings.defaults().buffer(bound), seed);
+            ExchangeFixture world =
+                    new ExchangeFixture(PubSubSettings.defaults().buffer(bound), seed);
             TopicClient client = world.client();
             Inbox oldest = new Inbox();
             Inbox newest = new Inbox();
@@ -174,7 +177,7 @@ class PubSubPropertyTest {
     void aDurableNameKeepsTheNewestUpToItsLimit() {
         PubSubSettings few = PubSubSettings.defaults().durable(5, Duration.ofHours(24));
         for (long seed = 0; seed < SEEDS; seed++) {
-            World world = new World(few, seed);
+            ExchangeFixture world = new ExchangeFixture(few, seed);
             TopicClient client = world.client();
             SubscriptionSpec spec = SubscriptionSpec.of("a").durable("d");
             new Inbox().on(client, spec).close();
@@ -193,7 +196,7 @@ class PubSubPropertyTest {
     @Test
     void aGroupGivesEachMessageToOneAndToAllAlike() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            World world = new World(PubSubSettings.defaults(), seed);
+            ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), seed);
             TopicClient client = world.client();
             Random random = new Random(seed);
             GroupChoice choice =
@@ -223,8 +226,8 @@ class PubSubPropertyTest {
     @Test
     void theBacklogKeepsItsBounds() {
         for (long seed = 0; seed < 30; seed++) {
-            World world =
-                    new World(
+            ExchangeFixture world =
+                    new ExchangeFixture(
                             PubSubSettings.defaults().backlog(Duration.ofHours(1), 10, 20_000),
                             seed);
             TopicClient client = world.client();

@@ -8,6 +8,7 @@ import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
@@ -55,12 +56,12 @@ class ReplaySeamStressTest {
                         PubSubSettings.defaults()
                                 .buffer(PUBLISHERS * MESSAGES)
                                 .backlog(Duration.ofHours(1), MESSAGES, 1L << 30),
-                        World.NODE,
+                        ExchangeFixture.NODE,
                         new Platform(clock, timers, pool, Thread::new),
                         new UlidSource(clock, ThreadLocalRandom.current()),
-                        new UnifiedRouter(World.NODE),
+                        new UnifiedRouter(ExchangeFixture.NODE),
                         Monitor.OFF);
-        TopicClient client = exchange.client(World.context(pool));
+        TopicClient client = exchange.client(ExchangeFixture.context(pool));
         Subscription current =
                 client.<Integer>subscribe(SubscriptionSpec.of("p.*"), Integer.class, this::take);
         List<Thread> publishers = new ArrayList<>();

@@ -12,11 +12,16 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.pubsub.World.Inbox;
+import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
+import io.mpreg.engine.pubsub.backlog.Backlog;
+import io.mpreg.engine.pubsub.backlog.BacklogReplay;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -30,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 /** Where the past of a subscription ends and its present begins. */
 class ReplayTest {
 
-    private final World world = new World();
+    private final ExchangeFixture world = new ExchangeFixture();
     private final TopicClient client = world.client(Runnable::run);
     private final Inbox inbox = new Inbox();
 
@@ -66,10 +71,10 @@ class ReplayTest {
     @Test
     void thePastEndsWhereTheSubscriptionIsFiled() {
         Platform platform = new Platform(world.time, world.time, Runnable::run, Thread::new);
-        Hub hub =
-                new Hub(
+        ExchangeContext hub =
+                new ExchangeContext(
                         PubSubSettings.defaults(),
-                        World.NODE,
+                        ExchangeFixture.NODE,
                         platform,
                         new UlidSource(world.time, world.random),
                         world.router,
@@ -78,9 +83,10 @@ class ReplayTest {
         Backlog backlog =
                 new Backlog(hub.settings, world.time, hub.sequencer, MemoryBudget.unlimited());
         SubscriptionSpec spec = SubscriptionSpec.of("a").backlog(Duration.ofMinutes(1));
-        Replay replay = new Replay(hub, backlog, spec, Terms.of(spec, hub.settings));
+        BacklogReplay replay =
+                new BacklogReplay(hub, backlog, spec, SubscriptionTerms.of(spec, hub.settings));
         backlog.add(message("1"), 0);
-        replay.endWith(() -> {});
+        replay.register(() -> {});
         backlog.add(message("2"), 0);
         assertThat(replay.messages())
                 .extracting(kept -> kept.message.payload().text())
@@ -96,13 +102,13 @@ class ReplayTest {
                 Priority.NORMAL,
                 Payload.json(body),
                 Headers.NONE,
-                Provenance.local(MpregSystem.PUBSUB, World.NODE.cluster()),
+                Provenance.local(MpregSystem.PUBSUB, ExchangeFixture.NODE.cluster()),
                 world.time.millis(),
                 UnifiedMessage.NO_DEADLINE);
     }
 
     /** Holds whatever comes until it is told to let it go. */
-    private static final class Gatekeeper implements Receiver {
+    private static final class Gatekeeper implements RouteReceiver {
         final CountDownLatch asked = new CountDownLatch(1);
         final CountDownLatch open = new CountDownLatch(1);
 

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.queue.World.Inbox;
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
@@ -28,7 +28,7 @@ class QueueEventsTest {
     private void listen(String pattern) {
         world.router.add(
                 TopicPattern.of(pattern),
-                new Receiver() {
+                new RouteReceiver() {
                     @Override
                     public void accept(UnifiedMessage message) {
                         told.add(message);

@@ -56,7 +56,7 @@ class RouterStressTest {
 
     private static void write(UnifiedRouter router, List<TopicName> topics, int writer) {
         SplittableRandom random = new SplittableRandom(writer);
-        Party party = Party.here(InterestKind.SUBSCRIPTION, "writer" + writer);
+        StubInterest party = StubInterest.here(InterestKind.SUBSCRIPTION, "writer" + writer);
         for (int i = 0; i < CHANGES; i++) {
             TopicName topic = topics.get(random.nextInt(topics.size()));
             String[] segments = topic.value().split("\\.");
@@ -75,7 +75,7 @@ class RouterStressTest {
         }
     }
 
-    private static boolean reaches(UnifiedRouter router, TopicName topic, Party party) {
+    private static boolean reaches(UnifiedRouter router, TopicName topic, StubInterest party) {
         for (Target target : router.route(topic, MessageKind.PUBSUB).targets()) {
             if (target.interest() == party) {
                 return true;

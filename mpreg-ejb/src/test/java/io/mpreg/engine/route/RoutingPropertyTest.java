@@ -31,7 +31,7 @@ class RoutingPropertyTest {
     };
 
     /** What is filed, as plainly as can be. */
-    private record Entry(TopicPattern pattern, Party party) {}
+    private record Entry(TopicPattern pattern, StubInterest party) {}
 
     private static final class World {
         private final long seed;
@@ -39,7 +39,7 @@ class RoutingPropertyTest {
         private final VirtualTime time = new VirtualTime();
         private final UnifiedRouter router;
         private final List<Entry> entries = new ArrayList<>();
-        private final List<Party> parties = new ArrayList<>();
+        private final List<StubInterest> parties = new ArrayList<>();
         private List<RoutingPolicy> policies = List.of();
 
         World(long seed, boolean forgetful) {
@@ -62,7 +62,7 @@ class RoutingPropertyTest {
                                         random.nextInt(50),
                                         random.nextInt(5),
                                         random.nextDouble());
-                parties.add(new Party(kind, "p" + i, reach));
+                parties.add(new StubInterest(kind, "p" + i, reach));
             }
         }
 

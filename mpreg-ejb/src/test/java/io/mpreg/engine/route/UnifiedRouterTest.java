@@ -30,11 +30,11 @@ class UnifiedRouterTest {
     private final VirtualTime time = new VirtualTime();
     private final UnifiedRouter router = new UnifiedRouter(NODE, RouterSettings.defaults(), time);
 
-    private Party add(InterestKind kind, String id, String... patterns) {
-        return add(Party.here(kind, id), patterns);
+    private StubInterest add(InterestKind kind, String id, String... patterns) {
+        return add(StubInterest.here(kind, id), patterns);
     }
 
-    private Party add(Party party, String... patterns) {
+    private StubInterest add(StubInterest party, String... patterns) {
         for (String pattern : patterns) {
             assertThat(router.add(TopicPattern.of(pattern), party)).isTrue();
         }
@@ -102,7 +102,7 @@ class UnifiedRouterTest {
 
     @Test
     void dispatchHandsOverAndRegistrationsEnd() {
-        Party party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
+        StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         List<UnifiedMessage> handled = new ArrayList<>();
         Registration registration = router.register("h", TopicPattern.of("orders.#"), handled::add);
         UnifiedMessage message = message(ORDER, MessageKind.PUBSUB, Priority.NORMAL, Headers.NONE);
@@ -127,8 +127,8 @@ class UnifiedRouterTest {
                                 d.cacheTtl(),
                                 d.cacheRoutes()),
                         time);
-        plain.add(TopicPattern.of("#"), Party.here(InterestKind.QUEUE_BINDING, "q"));
-        plain.add(TopicPattern.of("#"), Party.here(InterestKind.PROVIDER, "p"));
+        plain.add(TopicPattern.of("#"), StubInterest.here(InterestKind.QUEUE_BINDING, "q"));
+        plain.add(TopicPattern.of("#"), StubInterest.here(InterestKind.PROVIDER, "p"));
         assertThat(plain.route(ORDER, MessageKind.DATA).targets()).isEmpty();
         assertThat(plain.route(ORDER, MessageKind.RPC).targets()).hasSize(1);
         assertThat(plain.explain(ORDER, Optional.empty()).excluded())
@@ -140,7 +140,7 @@ class UnifiedRouterTest {
 
     @Test
     void keepsRoutesUntilSomethingChangesForThem() {
-        Party party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
+        StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         assertThat(router.route(ORDER, MessageKind.PUBSUB).cached()).isFalse();
         assertThat(router.route(ORDER, MessageKind.PUBSUB).cached()).isTrue();
 
@@ -169,7 +169,7 @@ class UnifiedRouterTest {
 
     @Test
     void seesAtOnceThatSomeoneIsDisabledOrNotAnyMore() {
-        Party party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
+        StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         router.route(ORDER, MessageKind.PUBSUB);
         party.disabled = Optional.of("paused");
         assertThat(reached(ORDER, MessageKind.PUBSUB)).isEmpty();
@@ -191,7 +191,8 @@ class UnifiedRouterTest {
         }
         assertThat(small.statistics().cachedRoutes()).isLessThanOrEqualTo(10);
         for (int i = 0; i < 640; i++) {
-            small.add(TopicPattern.of("wide"), Party.here(InterestKind.SUBSCRIPTION, "s" + i));
+            small.add(
+                    TopicPattern.of("wide"), StubInterest.here(InterestKind.SUBSCRIPTION, "s" + i));
         }
         small.route(TopicName.of("wide"), MessageKind.PUBSUB);
         assertThat(small.route(TopicName.of("wide"), MessageKind.PUBSUB).cached())
@@ -245,8 +246,12 @@ class UnifiedRouterTest {
     @Test
     void enforcesTheLimitsOfAPolicy() {
         add(InterestKind.SUBSCRIPTION, "here", "orders.#");
-        add(new Party(InterestKind.SUBSCRIPTION, "near", cluster("b", 10, 2, .9)), "orders.#");
-        add(new Party(InterestKind.SUBSCRIPTION, "far", cluster("c", 500, 9, .5)), "orders.#");
+        add(
+                new StubInterest(InterestKind.SUBSCRIPTION, "near", cluster("b", 10, 2, .9)),
+                "orders.#");
+        add(
+                new StubInterest(InterestKind.SUBSCRIPTION, "far", cluster("c", 500, 9, .5)),
+                "orders.#");
         assertThat(reached(ORDER, MessageKind.PUBSUB)).containsExactly("far", "here", "near");
 
         RoutingPolicy any = RoutingPolicy.of("p", TopicPattern.of("orders.#"));
@@ -280,7 +285,7 @@ class UnifiedRouterTest {
         assertThat(estimate("mpreg.cache.gossip.n", MessageKind.CACHE)).isEqualTo(5);
         assertThat(estimate("mpreg.cache.events.r.put", MessageKind.CACHE)).isEqualTo(10);
         for (int i = 0; i < 100; i++) {
-            router.measured(Lane.RPC, 200);
+            router.measured(TrafficClass.RPC, 200);
         }
         assertThat(estimate("x", MessageKind.RPC)).isBetween(190.0, 200.0);
         assertThat(estimate("x", MessageKind.QUEUE)).isEqualTo(15);
@@ -295,7 +300,8 @@ class UnifiedRouterTest {
     @Test
     void fallsBackToThisClusterWithAReason() {
         add(InterestKind.SUBSCRIPTION, "here", "orders.#");
-        Party far = add(new Party(InterestKind.SUBSCRIPTION, "far", cluster("b", 1, 1, 1)), "#");
+        StubInterest far =
+                add(new StubInterest(InterestKind.SUBSCRIPTION, "far", cluster("b", 1, 1, 1)), "#");
         UnifiedMessage aimed =
                 message(
                         ORDER,
@@ -320,7 +326,7 @@ class UnifiedRouterTest {
 
     @Test
     void doesNotGoWhereAMessageHasBeen() {
-        add(new Party(InterestKind.FEDERATION_RULE, "rule", cluster("b", 1, 1, 1)), "#");
+        add(new StubInterest(InterestKind.FEDERATION_RULE, "rule", cluster("b", 1, 1, 1)), "#");
         UnifiedMessage message = message(ORDER, MessageKind.PUBSUB, Priority.NORMAL, Headers.NONE);
         assertThat(router.route(message).targets()).hasSize(1);
         assertThat(router.route(message.withHop("b")).targets()).isEmpty();
@@ -338,7 +344,7 @@ class UnifiedRouterTest {
         add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         add(InterestKind.QUEUE_BINDING, "q", "*.eu.*").disabled = Optional.of("paused");
         add(InterestKind.PROVIDER, "p", "orders.eu.created");
-        add(new Party(InterestKind.SUBSCRIPTION, "far", cluster("b", 900, 1, 1)), "#");
+        add(new StubInterest(InterestKind.SUBSCRIPTION, "far", cluster("b", 900, 1, 1)), "#");
         add(InterestKind.SUBSCRIPTION, "spy", "orders.#");
         router.add(
                 TopicPattern.of("orders.#"),

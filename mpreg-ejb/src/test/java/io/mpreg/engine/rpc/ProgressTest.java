@@ -15,7 +15,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class ProgressTest {
     private void listen(String pattern) {
         bench.router.add(
                 TopicPattern.of(pattern),
-                new Receiver() {
+                new RouteReceiver() {
                     @Override
                     public void accept(UnifiedMessage message) {
                         heard.add(message);

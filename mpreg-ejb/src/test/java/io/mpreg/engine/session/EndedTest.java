@@ -2,7 +2,7 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -22,7 +22,7 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.node.NodeRouting;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.pubsub.Exchange;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueEngineSettings;

@@ -3,7 +3,7 @@ package io.mpreg.engine.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.JournalSettings;
 import io.mpreg.engine.journal.JournalStatus;
 import io.mpreg.engine.journal.Level;
-import io.mpreg.engine.pubsub.DurableStore;
+import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
 import java.nio.file.Path;
@@ -43,13 +43,13 @@ public final class JournalDurables implements DurableStore {
 
     private final Level level;
     private final Journal journal;
-    private final Releases releases;
+    private final ReleaseBatcher releases;
     private final Object lock = new Object();
 
     // Guarded by lock.
-    private final Map<Long, Saved> positions = new HashMap<>();
-    private final Map<String, Set<Saved>> waiting = new HashMap<>();
-    private final Map<String, Saved> definitions = new HashMap<>();
+    private final Map<Long, DurableRecord> positions = new HashMap<>();
+    private final Map<String, Set<DurableRecord>> waiting = new HashMap<>();
+    private final Map<String, DurableRecord> definitions = new HashMap<>();
     private final List<Recovered> recovered = new ArrayList<>();
     private boolean closed;
 
@@ -57,7 +57,7 @@ public final class JournalDurables implements DurableStore {
     private int appending;
 
     /** Where records were moved that nobody knows, while there are such messages. */
-    private final Map<Long, Long> strays = new HashMap<>();
+    private final Map<Long, Long> earlyMoves = new HashMap<>();
 
     /**
      * Opens the journal of a folder.
@@ -70,7 +70,7 @@ public final class JournalDurables implements DurableStore {
     public JournalDurables(Path folder, JournalSettings settings, Level level, Platform platform) {
         this.level = level;
         this.journal = Journal.open(folder, settings, platform, this::found, this::moved);
-        this.releases = new Releases(journal, level, platform);
+        this.releases = new ReleaseBatcher(journal, level, platform);
     }
 
     /** When anything was written last before the opening, in milliseconds since 1970. */
@@ -84,14 +84,14 @@ public final class JournalDurables implements DurableStore {
     }
 
     @Override
-    public void replay(Found found) {
+    public void replay(Visitor found) {
         List<Recovered> all;
         synchronized (lock) {
             all = new ArrayList<>(recovered);
             recovered.clear();
         }
         all.sort(Comparator.comparingLong(Recovered::sequence));
-        Map<String, NameForm.Stored> names = new HashMap<>();
+        Map<String, DurableNameFormat.Stored> names = new HashMap<>();
         for (Recovered each : all) {
             if (each.definition != null) {
                 // A later definition of a name takes the place of an earlier one.
@@ -114,10 +114,10 @@ public final class JournalDurables implements DurableStore {
 
     @Override
     public void define(String name, SubscriptionSpec spec) {
-        byte[] header = NameForm.header(name, spec);
+        byte[] header = DurableNameFormat.header(name, spec);
         // Without the lock, since this may wait for room and publishers must not.
         long position = journal.append(NAME, header, new byte[0], level, Done.IGNORED);
-        Saved saved = new Saved(this, name, position, 0);
+        DurableRecord saved = new DurableRecord(this, name, position, 0);
         synchronized (lock) {
             checkOpen();
             positions.put(position, saved);
@@ -127,7 +127,7 @@ public final class JournalDurables implements DurableStore {
 
     @Override
     public Ticket append(String name, UnifiedMessage message) {
-        byte[] header = MessageForm.header(name, message);
+        byte[] header = DurableMessageFormat.header(name, message);
         byte[] body = message.payload().bytes();
         synchronized (lock) {
             checkOpen();
@@ -139,17 +139,18 @@ public final class JournalDurables implements DurableStore {
     /* Without the lock while it waits for room, so that others go on. */
     @Override
     public Ticket append(String name, UnifiedMessage message, CompletableFuture<Void> saved) {
-        byte[] header = MessageForm.header(name, message);
+        byte[] header = DurableMessageFormat.header(name, message);
         byte[] body = message.payload().bytes();
         synchronized (lock) {
             checkOpen();
             appending++;
         }
         try {
-            long position = journal.append(MESSAGE, header, body, Level.DISK, new Told(saved));
+            long position =
+                    journal.append(MESSAGE, header, body, Level.DISK, new Confirmation(saved));
             synchronized (lock) {
                 Long moved;
-                while ((moved = strays.remove(position)) != null) {
+                while ((moved = earlyMoves.remove(position)) != null) {
                     position = moved;
                 }
                 return appended(name, position, body);
@@ -157,14 +158,14 @@ public final class JournalDurables implements DurableStore {
         } finally {
             synchronized (lock) {
                 if (--appending == 0) {
-                    strays.clear();
+                    earlyMoves.clear();
                 }
             }
         }
     }
 
-    private Saved appended(String name, long position, byte[] body) {
-        Saved saved = new Saved(this, name, position, body.length);
+    private DurableRecord appended(String name, long position, byte[] body) {
+        DurableRecord saved = new DurableRecord(this, name, position, body.length);
         positions.put(position, saved);
         waiting.computeIfAbsent(name, key -> new HashSet<>()).add(saved);
         return saved;
@@ -172,19 +173,19 @@ public final class JournalDurables implements DurableStore {
 
     @Override
     public void forget(String name) {
-        List<Saved> all = new ArrayList<>();
+        List<DurableRecord> all = new ArrayList<>();
         synchronized (lock) {
-            Set<Saved> messages = waiting.remove(name);
+            Set<DurableRecord> messages = waiting.remove(name);
             if (messages != null) {
                 all.addAll(messages);
             }
-            Saved definition = definitions.remove(name);
+            DurableRecord definition = definitions.remove(name);
             if (definition != null) {
                 // The messages go first: without their name they would go at the next start anyway.
                 all.add(definition);
             }
         }
-        all.forEach(Saved::release);
+        all.forEach(DurableRecord::release);
     }
 
     @Override
@@ -202,10 +203,10 @@ public final class JournalDurables implements DurableStore {
         }
     }
 
-    void release(Saved record) {
+    void release(DurableRecord record) {
         synchronized (lock) {
             positions.remove(record.position(), record);
-            Set<Saved> messages = waiting.get(record.name());
+            Set<DurableRecord> messages = waiting.get(record.name());
             if (messages != null && messages.remove(record) && messages.isEmpty()) {
                 waiting.remove(record.name());
             }
@@ -214,13 +215,13 @@ public final class JournalDurables implements DurableStore {
     }
 
     /* The record may be moved while it is looked for. */
-    Payload read(Saved record) {
+    Payload read(DurableRecord record) {
         long position;
         do {
             position = record.position();
             Optional<Entry> entry = journal.read(position);
             if (entry.isPresent()) {
-                return MessageForm.read(entry.get().header(), entry.get().body())
+                return DurableMessageFormat.read(entry.get().header(), entry.get().body())
                         .message()
                         .payload();
             }
@@ -230,8 +231,8 @@ public final class JournalDurables implements DurableStore {
                 "the message at position " + position + " is not in the journal any more");
     }
 
-    private void defined(Saved saved) {
-        Saved before;
+    private void defined(DurableRecord saved) {
+        DurableRecord before;
         synchronized (lock) {
             before = definitions.put(saved.name(), saved);
         }
@@ -243,18 +244,19 @@ public final class JournalDurables implements DurableStore {
     private void found(Entry entry) {
         Recovered each;
         if (entry.type() == NAME) {
-            NameForm.Stored stored = NameForm.read(entry.header());
-            Saved saved = new Saved(this, stored.name(), entry.position(), 0);
+            DurableNameFormat.Stored stored = DurableNameFormat.read(entry.header());
+            DurableRecord saved = new DurableRecord(this, stored.name(), entry.position(), 0);
             each = new Recovered(entry.sequence(), saved, stored, null);
         } else {
             int bytes = entry.body().remaining();
-            MessageForm.Stored stored = MessageForm.read(entry.header(), entry.body());
-            Saved saved = new Saved(this, stored.name(), entry.position(), bytes);
+            DurableMessageFormat.Stored stored =
+                    DurableMessageFormat.read(entry.header(), entry.body());
+            DurableRecord saved = new DurableRecord(this, stored.name(), entry.position(), bytes);
             // There may be more of them than fit into memory.
             UnifiedMessage message =
-                    bytes < WORTH_READING
+                    bytes < MIN_SPILL_BYTES
                             ? stored.message()
-                            : stored.message().withPayload(ELSEWHERE);
+                            : stored.message().withPayload(SPILLED);
             each = new Recovered(entry.sequence(), saved, null, message);
         }
         synchronized (lock) {
@@ -268,12 +270,12 @@ public final class JournalDurables implements DurableStore {
 
     private void moved(long from, long to) {
         synchronized (lock) {
-            Saved saved = positions.remove(from);
+            DurableRecord saved = positions.remove(from);
             if (saved != null) {
                 saved.moveTo(to);
                 positions.put(to, saved);
             } else if (appending > 0) {
-                strays.put(from, to);
+                earlyMoves.put(from, to);
             }
         }
     }
@@ -286,7 +288,7 @@ public final class JournalDurables implements DurableStore {
     }
 
     /** Completes when a record is safe. */
-    private record Told(CompletableFuture<Void> saved) implements Done {
+    private record Confirmation(CompletableFuture<Void> saved) implements Done {
         @Override
         public void onDurable(long position) {
             saved.complete(null);
@@ -301,7 +303,7 @@ public final class JournalDurables implements DurableStore {
     /** A record that was there when the journal was opened. */
     private record Recovered(
             long sequence,
-            Saved saved,
-            NameForm.@Nullable Stored definition,
+            DurableRecord saved,
+            DurableNameFormat.@Nullable Stored definition,
             @Nullable UnifiedMessage message) {}
 }

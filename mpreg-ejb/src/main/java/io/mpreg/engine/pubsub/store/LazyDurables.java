@@ -7,7 +7,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.journal.JournalSettings;
 import io.mpreg.engine.journal.JournalStatus;
 import io.mpreg.engine.journal.Level;
-import io.mpreg.engine.pubsub.DurableStore;
+import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -90,7 +90,7 @@ public final class LazyDurables implements DurableStore {
     }
 
     @Override
-    public void replay(Found found) {
+    public void replay(Visitor found) {
         DurableStore store = opened;
         if (store != null) {
             store.replay(found);

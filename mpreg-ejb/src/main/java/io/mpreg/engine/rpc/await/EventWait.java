@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.route.Receiver;
+import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.EventPlan;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class EventWait implements Receiver {
+public final class EventWait implements RouteReceiver {
 
     /** The bytes with which a batch is full whatever its count; so it is when memory runs out. */
     private static final long MAX_BATCH_BYTES = 4 << 20;

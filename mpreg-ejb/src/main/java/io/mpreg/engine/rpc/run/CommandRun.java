@@ -7,7 +7,7 @@ import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.concurrent.SerialExecutor;
-import io.mpreg.engine.route.Lane;
+import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -209,7 +209,7 @@ final class CommandRun implements Attempt.Listener {
         if (started) {
             long ran = endedAt - startedAt;
             Objects.requireNonNull(meter).ended(end.succeeded(), ran, startedAt - owner.acceptedAt);
-            services.host().router().measured(Lane.RPC, ran / NANOS_PER_MILLI);
+            services.host().router().measured(TrafficClass.RPC, ran / NANOS_PER_MILLI);
         }
         if (owner.request.progress()) {
             services.recent().ended(progress(endedAt));

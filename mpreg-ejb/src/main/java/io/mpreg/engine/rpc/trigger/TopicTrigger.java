@@ -13,8 +13,8 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.pubsub.Batch;
-import io.mpreg.engine.pubsub.BatchedListener;
+import io.mpreg.engine.pubsub.spi.BatchedListener;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.durable.ResultPublication;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
@@ -122,7 +122,7 @@ final class TopicTrigger implements BatchedListener {
     }
 
     @Override
-    public void onMessages(Batch batch) {
+    public void onMessages(MessageBatch batch) {
         for (int i = 0; i < batch.count(); i++) {
             UnifiedMessage message = batch.get(i);
             if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {

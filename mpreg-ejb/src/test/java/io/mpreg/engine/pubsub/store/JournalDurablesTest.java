@@ -23,9 +23,9 @@ import io.mpreg.engine.journal.JournalSettings;
 import io.mpreg.engine.journal.Level;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.pubsub.DurableStore;
 import io.mpreg.engine.pubsub.Exchange;
-import io.mpreg.engine.pubsub.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -81,7 +81,7 @@ class JournalDurablesTest {
     }
 
     /** What a store presents. */
-    private static final class Contents implements DurableStore.Found {
+    private static final class Contents implements DurableStore.Visitor {
         final Map<String, SubscriptionSpec> names = new LinkedHashMap<>();
         final List<String> messages = new ArrayList<>();
         final List<UnifiedMessage> whole = new ArrayList<>();

@@ -1,0 +1,35 @@
+package io.mpreg.engine.pubsub.backlog;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * A number that is changed in turns of the {@link Sequencer} only, and so without an atomic
+ * instruction.
+ *
+ * <p><b>Threads.</b> Changed under the turn; read by any thread.
+ */
+public final class SequencedCounter {
+
+    private static final VarHandle VALUE;
+
+    static {
+        try {
+            VALUE =
+                    MethodHandles.lookup()
+                            .findVarHandle(SequencedCounter.class, "value", long.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    private long value;
+
+    public void add(long change) {
+        VALUE.setRelease(this, value + change);
+    }
+
+    public long get() {
+        return (long) VALUE.getAcquire(this);
+    }
+}

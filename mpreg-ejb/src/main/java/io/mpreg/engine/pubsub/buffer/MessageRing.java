@@ -1,0 +1,168 @@
+package io.mpreg.engine.pubsub.buffer;
+
+import io.mpreg.engine.pubsub.spi.MessageWeight;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Messages in order, in a ring that grows. Where more than a few wait, they are counted among the
+ * {@link BufferMemory} of the node.
+ *
+ * <p><b>Threads.</b> Guarded by its owner's lock.
+ */
+public final class MessageRing {
+
+    private static final @Nullable UnifiedMessage[] EMPTY = new UnifiedMessage[0];
+    private static final int INITIAL_CAPACITY = 8;
+
+    /** What is not worth counting: most subscribers have no more than this at any time. */
+    private static final int UNCOUNTED_MESSAGES = 16;
+
+    private static final int UNCOUNTED_BYTES = 4 << 10;
+
+    private final BufferMemory holdings;
+
+    // The size is a power of two, so that an index wraps by masking.
+    private @Nullable UnifiedMessage[] ring = EMPTY;
+    private int head;
+    private int size;
+    private long bytes;
+
+    /** How many are counted among the holdings: the newest ones. */
+    private int counted;
+
+    MessageRing(BufferMemory holdings) {
+        this.holdings = holdings;
+    }
+
+    void addLast(UnifiedMessage message) {
+        ensureCapacity();
+        ring[head + size & ring.length - 1] = message;
+        int weight = added(message);
+        if (counted > 0 || isWorthCounting()) {
+            counted++;
+            holdings.hold(message, weight);
+        }
+    }
+
+    public void addFirst(UnifiedMessage message) {
+        ensureCapacity();
+        head = head - 1 & ring.length - 1;
+        ring[head] = message;
+        boolean all = counted == size;
+        int weight = added(message);
+        if (all && isWorthCounting()) {
+            counted++;
+            holdings.hold(message, weight);
+        }
+    }
+
+    private int added(UnifiedMessage message) {
+        int weight = MessageWeight.of(message);
+        size++;
+        bytes += weight;
+        return weight;
+    }
+
+    private boolean isWorthCounting() {
+        return size > UNCOUNTED_MESSAGES || bytes > UNCOUNTED_BYTES;
+    }
+
+    /** The oldest message, which leaves; null if there is none. */
+    public @Nullable UnifiedMessage poll() {
+        if (size == 0) {
+            return null;
+        }
+        UnifiedMessage message = ring[head];
+        ring[head] = null;
+        head = head + 1 & ring.length - 1;
+        removed(message, counted == size);
+        return message;
+    }
+
+    /** The newest message, which leaves; null if there is none. */
+    @Nullable UnifiedMessage pollLast() {
+        if (size == 0) {
+            return null;
+        }
+        int last = head + size - 1 & ring.length - 1;
+        UnifiedMessage message = ring[last];
+        ring[last] = null;
+        removed(message, counted > 0);
+        return message;
+    }
+
+    private void removed(@Nullable UnifiedMessage message, boolean wasCounted) {
+        size--;
+        if (message != null) {
+            int weight = MessageWeight.of(message);
+            bytes -= weight;
+            if (wasCounted) {
+                counted--;
+                holdings.release(message, weight);
+            }
+        }
+    }
+
+    /** The oldest message, which stays; null if there is none. */
+    @Nullable UnifiedMessage peek() {
+        return size == 0 ? null : ring[head];
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /** About how much memory the messages take. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** A copy of what is here, in order. */
+    List<UnifiedMessage> messages() {
+        List<UnifiedMessage> all = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            UnifiedMessage message = ring[head + i & ring.length - 1];
+            if (message != null) {
+                all.add(message);
+            }
+        }
+        return all;
+    }
+
+    /** Takes everything out, in order. */
+    List<UnifiedMessage> drain() {
+        List<UnifiedMessage> all = new ArrayList<>(size);
+        UnifiedMessage message;
+        while ((message = poll()) != null) {
+            all.add(message);
+        }
+        return all;
+    }
+
+    /** Puts another message in the place of each. */
+    void replaceAll(UnaryOperator<UnifiedMessage> by) {
+        for (int left = size; left > 0; left--) {
+            UnifiedMessage message = poll();
+            if (message != null) {
+                addLast(by.apply(message));
+            }
+        }
+    }
+
+    private void ensureCapacity() {
+        if (size < ring.length) {
+            return;
+        }
+        @Nullable UnifiedMessage[] larger =
+                new UnifiedMessage[Math.max(INITIAL_CAPACITY, 2 * ring.length)];
+        int first = ring.length - head;
+        System.arraycopy(ring, head, larger, 0, first);
+        System.arraycopy(ring, 0, larger, first, head);
+        ring = larger;
+        head = 0;
+    }
+}

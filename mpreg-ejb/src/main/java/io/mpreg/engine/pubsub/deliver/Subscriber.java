@@ -1,0 +1,502 @@
+package io.mpreg.engine.pubsub.deliver;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.pubsub.backlog.BacklogEntry;
+import io.mpreg.engine.pubsub.buffer.PendingMessages;
+import io.mpreg.engine.pubsub.buffer.PersistentMessages;
+import io.mpreg.engine.pubsub.event.DropRun;
+import io.mpreg.engine.pubsub.event.PendingDrops;
+import io.mpreg.engine.pubsub.event.SubscriptionOwner;
+import io.mpreg.engine.pubsub.spi.DropReason;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.RouteReceiver;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One subscription: takes messages from publishers, keeps them in order within bounds, and has them
+ * brought to its listener, one at a time.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. Its lock is held for a few instructions
+ * at a time and never while foreign code runs.
+ */
+public final class Subscriber implements RouteReceiver {
+
+    private static final Logger LOG = System.getLogger(Subscriber.class.getName());
+
+    private final ExchangeContext hub;
+    private final Consumer<Subscriber> onDisconnect;
+    private final SubscriberLock lock;
+    private final DeliveryLoop courier;
+    private final Outflow outflow;
+    private volatile String id;
+    private volatile SubscriptionTerms terms;
+    private volatile @Nullable MpregException tooSlow;
+    private volatile @Nullable Consumer<List<UnifiedMessage>> successor;
+
+    // Guarded by lock.
+    private final PendingMessages pending;
+    private @Nullable PendingDrops drops;
+
+    /**
+     * @param id its id while nobody listens
+     * @param custody keeps the messages beyond the process; null for none
+     * @param onDisconnect ends the subscription when it is too slow; called on a worker
+     */
+    public Subscriber(
+            ExchangeContext hub,
+            String id,
+            SubscriptionTerms terms,
+            @Nullable PersistentMessages custody,
+            Consumer<Subscriber> onDisconnect) {
+        this.hub = hub;
+        this.id = id;
+        this.terms = terms;
+        this.onDisconnect = onDisconnect;
+        this.lock = new SubscriberLock(hub.platform.clock());
+        this.pending = new PendingMessages(hub.settings, hub.holdings, terms, custody);
+        this.outflow = new Outflow(lock, pending, terms.credit());
+        this.courier = new DeliveryLoop(hub, this, outflow);
+    }
+
+    /** A subscription with a listener. */
+    public Subscriber(
+            ExchangeContext hub,
+            SubscriptionTerms terms,
+            ListenerAdapter to,
+            @Nullable PersistentMessages custody,
+            Consumer<Subscriber> onDisconnect) {
+        this(hub, to.id(), terms, custody, onDisconnect);
+        outflow.outlet = to;
+    }
+
+    @Override
+    public InterestKind kind() {
+        return InterestKind.SUBSCRIPTION;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public Optional<String> remark() {
+        List<String> remarks = new ArrayList<>(2);
+        if (!terms.filter().isEmpty()) {
+            remarks.add("if its headers have " + terms.filter());
+        }
+        PersistentMessages custody = persistence();
+        if (custody != null) {
+            remarks.add("kept on disk for durable name '" + custody.name() + "'");
+        } else if (isDetached()) {
+            remarks.add("kept until somebody subscribes under the durable name");
+        }
+        return remarks.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", remarks));
+    }
+
+    public SubscriptionTerms terms() {
+        return terms;
+    }
+
+    public boolean isEnded() {
+        return outflow.ended;
+    }
+
+    public boolean isDetached() {
+        return outflow.outlet == null;
+    }
+
+    public @Nullable ListenerAdapter listener() {
+        return outflow.outlet;
+    }
+
+    /** Whose it is. */
+    public SubscriptionOwner owner() {
+        ListenerAdapter to = outflow.outlet;
+        return to == null ? SubscriptionOwner.NOBODY : to.owner();
+    }
+
+    /** Whether that is still where messages go. */
+    boolean isFor(ListenerAdapter to) {
+        return !outflow.ended && outflow.outlet == to;
+    }
+
+    public boolean wants(UnifiedMessage message) {
+        return terms.wants(message);
+    }
+
+    /** How many messages wait or are with the listener. */
+    int load() {
+        return outflow.load();
+    }
+
+    /** Who keeps the messages beyond the process; null if nobody does. */
+    @Nullable PersistentMessages persistence() {
+        synchronized (lock) {
+            return pending.persistence();
+        }
+    }
+
+    /** Whether its messages are kept beyond the process. */
+    public boolean isPersistent() {
+        return persistence() != null;
+    }
+
+    /** Has the messages kept by somebody else from now on; by nobody if there is none. */
+    public void persistIn(@Nullable PersistentMessages custody) {
+        synchronized (lock) {
+            pending.persistIn(custody);
+        }
+    }
+
+    // ---- messages come
+
+    @Override
+    public void accept(UnifiedMessage message) {
+        if (wants(message)) {
+            offer(message, true);
+        }
+    }
+
+    /**
+     * Takes a message.
+     *
+     * @param insist whether to drop one as the policy has it where there is no room
+     */
+    OfferResult offer(UnifiedMessage message, boolean insist) {
+        BufferBypass past = outflow.bypass();
+        if (past != null) {
+            if (outflow.ended) {
+                return OfferResult.ENDED;
+            }
+            if (past.pass(message)) {
+                return OfferResult.TAKEN;
+            }
+        }
+        boolean start;
+        boolean tell = false;
+        synchronized (lock) {
+            if (outflow.ended) {
+                return OfferResult.ENDED;
+            }
+            boolean away = outflow.isAway();
+            StorageOutcomes keeping = pending.isGuaranteed(message) ? keeping() : null;
+            StorageOutcomes.Saving saving = keeping == null ? null : keeping.take(this);
+            if (keeping != null && saving == null && keeping.isRefusedBy(this)) {
+                return OfferResult.TAKEN;
+            }
+            start = outflow.bypasses(message, courier, hub.sequencer);
+            if (keeping != null && saving != null) {
+                tell = pending.addForGood(message, this, saving, keeping, drops());
+            } else if (!start && pending.hasRoom(message, away)) {
+                UnifiedMessage before = pending.add(message);
+                tell = before != null && drops().add(before, DropReason.COALESCED);
+            } else if (!start && !insist) {
+                return OfferResult.FULL;
+            } else if (!start) {
+                DropReason reason = away ? DropReason.OLDEST : DropReason.of(terms.onSlow());
+                if (reason == DropReason.BLOCKED && hub.owed.add(this, message)) {
+                    return OfferResult.TAKEN;
+                }
+                tell =
+                        reason == DropReason.OLDEST
+                                ? pending.squeeze(message, away, drops())
+                                : drops().add(message, reason);
+            }
+            start = start || outflow.starts();
+        }
+        settle(start, tell);
+        return OfferResult.TAKEN;
+    }
+
+    /* Learns who keeps the message that the calling thread publishes; null if it publishes none. */
+    private @Nullable StorageOutcomes keeping() {
+        return hub.sequencer.isHeld() ? hub.keeping : null;
+    }
+
+    /** Brings a message to the store that this one is about to take, if it has a store. */
+    public void save(UnifiedMessage message, StorageOutcomes keeping) {
+        PersistentMessages custody = persistence();
+        if (custody == null) {
+            return;
+        }
+        try {
+            keeping.saving(this, custody.save(message));
+        } catch (MpregException e) {
+            keeping.refused(this, custody.name(), e);
+        }
+    }
+
+    /** Takes a message, waiting a bounded time for room. */
+    void offerBlocking(UnifiedMessage message) {
+        boolean start;
+        boolean tell = false;
+        synchronized (lock) {
+            if (!outflow.isMine()) {
+                lock.await(hub.settings.blockTime(), () -> outflow.ended || hasRoom(message));
+            }
+            if (outflow.ended) {
+                return;
+            }
+            if (hasRoom(message)) {
+                pending.add(message);
+            } else {
+                tell = drops().add(message, DropReason.BLOCKED);
+            }
+            start = outflow.starts();
+        }
+        settle(start, tell);
+    }
+
+    private boolean hasRoom(UnifiedMessage message) {
+        return pending.hasRoom(message, outflow.isAway());
+    }
+
+    /** Begins with messages that were kept before the node stopped. */
+    void restore(List<UnifiedMessage> kept) {
+        synchronized (lock) {
+            pending.restore(kept);
+            outflow.open();
+        }
+    }
+
+    /** Takes over what waited for another subscription, as far as these terms want it. */
+    void inherit(List<UnifiedMessage> left, SubscriptionTerms wanted) {
+        boolean start;
+        synchronized (lock) {
+            pending.inherit(left, wanted, !outflow.isOpening());
+            start = outflow.starts();
+        }
+        settle(start, false);
+    }
+
+    // ---- messages go
+
+    /** About how much memory the messages take that wait. */
+    public long bytes() {
+        synchronized (lock) {
+            return pending.bytes();
+        }
+    }
+
+    /** Gives up what waits beyond so many bytes, because the node is short of memory. */
+    public void shed(long most) {
+        boolean tell;
+        synchronized (lock) {
+            tell = pending.bytes() > most && pending.relieve(most, terms.onSlow(), drops());
+        }
+        settle(false, tell);
+    }
+
+    /** Takes out of a batch what waited so long that it is worthless. */
+    void expire(MessageBatch batch, ListenerAdapter to) {
+        int before = batch.count();
+        boolean tell;
+        synchronized (lock) {
+            tell = pending.expire(batch, hub.platform.clock().millis(), drops());
+        }
+        settle(false, tell);
+        request(to, before - batch.count());
+    }
+
+    /** Allows a listener more messages, if they still go to it. */
+    void request(ListenerAdapter by, int messages) {
+        boolean start;
+        synchronized (lock) {
+            outflow.allow(outflow.outlet == by ? messages : 0);
+            start = outflow.starts();
+        }
+        settle(start, false);
+    }
+
+    /** Begins to deliver if there is something to deliver. */
+    void wake() {
+        boolean start;
+        synchronized (lock) {
+            start = outflow.starts();
+        }
+        settle(start, false);
+    }
+
+    /* What must happen outside the lock. */
+    private void settle(boolean start, boolean tell) {
+        if (start) {
+            hub.sequencer.defer(courier);
+        }
+        if (tell) {
+            hub.sequencer.defer(drops());
+        }
+    }
+
+    private PendingDrops drops() {
+        if (drops == null) {
+            drops = new PendingDrops(hub, this, lock);
+        }
+        return drops;
+    }
+
+    // ---- listeners come and go
+
+    /**
+     * Begins to deliver: first these messages, then what came live in the meantime.
+     *
+     * @return how many messages come before the live ones
+     */
+    int open(List<BacklogEntry> kept) {
+        int replayed;
+        boolean start;
+        synchronized (lock) {
+            pending.join(kept, terms);
+            replayed = pending.replayed();
+            outflow.open();
+            start = outflow.starts();
+        }
+        settle(start, false);
+        return replayed;
+    }
+
+    /** Gives a subscription that lost its listener a new one; what waits counts as replayed. */
+    public int attach(SubscriptionTerms other, ListenerAdapter to) {
+        int replayed;
+        boolean start;
+        synchronized (lock) {
+            switchTo(other, to, true, false);
+            replayed = pending.replayed();
+            start = outflow.starts();
+        }
+        settle(start, false);
+        return replayed;
+    }
+
+    /**
+     * Gives a subscription that lost its listener a new one, which gets nothing before {@link
+     * #open}.
+     *
+     * @param past whether all that waits counts as replayed
+     */
+    void prepare(SubscriptionTerms other, ListenerAdapter to, boolean past) {
+        synchronized (lock) {
+            switchTo(other, to, past, true);
+        }
+    }
+
+    private void switchTo(
+            SubscriptionTerms other, ListenerAdapter to, boolean past, boolean waits) {
+        pending.applyTerms(other, past);
+        id = to.id();
+        terms = other;
+        tooSlow = null;
+        outflow.turnTo(to, other.credit(), waits);
+    }
+
+    /**
+     * Takes the listener away at the wish of its owner, and waits until it is quiet, unless it
+     * takes whole batches; messages are kept from now on.
+     *
+     * @return false if that listener was not there
+     */
+    public boolean detach(ListenerAdapter from) {
+        return detach(from, !from.isBatched(), false);
+    }
+
+    /** The same, for another listener of the same owner that is about to come. */
+    public boolean detachForReplacement(ListenerAdapter from) {
+        return detach(from, !from.isBatched(), true);
+    }
+
+    /** The same for the sake of another owner. */
+    public boolean detachAndWait(ListenerAdapter from) {
+        return detach(from, true, false);
+    }
+
+    private boolean detach(ListenerAdapter from, boolean waits, boolean forAnother) {
+        synchronized (lock) {
+            if (!isFor(from)) {
+                return false;
+            }
+            outflow.leave(forAnother);
+            if (waits) {
+                awaitQuiet();
+            }
+            return true;
+        }
+    }
+
+    /**
+     * Ends the subscription, if its messages still go to that listener.
+     *
+     * @return whether they did
+     */
+    boolean stop(ListenerAdapter from) {
+        synchronized (lock) {
+            if (outflow.outlet != from) {
+                return false;
+            }
+            outflow.ended = true;
+            lock.wake();
+            return true;
+        }
+    }
+
+    /**
+     * Ends the subscription and waits until its listener is quiet.
+     *
+     * @return what was still waiting
+     */
+    List<UnifiedMessage> end() {
+        synchronized (lock) {
+            outflow.ended = true;
+            lock.wake();
+            awaitQuiet();
+            return outflow.drain();
+        }
+    }
+
+    private void awaitQuiet() {
+        if (!outflow.awaitQuiet(hub.settings.quietTime())) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the listener of subscription ''{0}'' is still at work {1} after its end",
+                    LogText.of(id),
+                    hub.settings.quietTime());
+        }
+    }
+
+    /** Says who gets what still waits when the subscription ends. */
+    void handOverTo(Consumer<List<UnifiedMessage>> next) {
+        successor = next;
+    }
+
+    /** Who gets what still waits; null if nobody was named. */
+    @Nullable Consumer<List<UnifiedMessage>> successor() {
+        return successor;
+    }
+
+    /** Ends the subscription because it is too slow. */
+    public void disconnect(DropRun lost) {
+        synchronized (lock) {
+            if (outflow.ended || tooSlow != null) {
+                return;
+            }
+            // What is kept for good outlives a slow listener.
+            outflow.ended = !pending.isPersistent();
+            tooSlow = Disconnection.failure(hub, lost);
+            lock.wake();
+        }
+        new Disconnection(hub, () -> onDisconnect.accept(this)).run();
+    }
+
+    /** Why it was ended for being too slow; null if it was not. */
+    public @Nullable MpregException tooSlow() {
+        return tooSlow;
+    }
+}

@@ -1,0 +1,147 @@
+package io.mpreg.engine.pubsub.durable;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.pubsub.buffer.PersistentMessages;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.lang.System.Logger;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the messages of one durable name in a store. A message that the store cannot take waits in
+ * memory only, which is counted.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class StoredCustody implements PersistentMessages {
+
+    private static final Logger LOG = System.getLogger(StoredCustody.class.getName());
+
+    private final ExchangeContext hub;
+    private final DurableStore store;
+    private final String name;
+    private final Map<UnifiedMessage, DurableStore.Ticket> tickets = new IdentityHashMap<>();
+
+    /** Bytes of payloads that only the store has; guarded by tickets. */
+    private long away;
+
+    StoredCustody(ExchangeContext hub, DurableStore store, String name) {
+        this.hub = hub;
+        this.store = store;
+        this.name = name;
+    }
+
+    @Override
+    public void adopt(UnifiedMessage message, DurableStore.Ticket ticket) {
+        synchronized (tickets) {
+            tickets.put(message, ticket);
+            away += message.payload() == DurableStore.SPILLED ? ticket.bytes() : 0;
+        }
+    }
+
+    @Override
+    public boolean has(UnifiedMessage message) {
+        synchronized (tickets) {
+            return tickets.containsKey(message);
+        }
+    }
+
+    @Override
+    public UnifiedMessage spill(UnifiedMessage message) {
+        if (message.payload().weight() < DurableStore.MIN_SPILL_BYTES) {
+            return message;
+        }
+        UnifiedMessage without = message.withPayload(DurableStore.SPILLED);
+        synchronized (tickets) {
+            DurableStore.Ticket ticket = tickets.get(message);
+            if (ticket == null || ticket.bytes() == 0) {
+                return message;
+            }
+            tickets.remove(message);
+            tickets.put(without, ticket);
+            away += ticket.bytes();
+        }
+        return without;
+    }
+
+    @Override
+    public UnifiedMessage fetch(UnifiedMessage message) {
+        DurableStore.@Nullable Ticket ticket;
+        synchronized (tickets) {
+            ticket = tickets.get(message);
+        }
+        if (ticket == null) {
+            throw MpregException.of(
+                    ErrorCode.STORAGE, "message " + message.id() + " is not in the store any more");
+        }
+        UnifiedMessage whole = message.withPayload(ticket.read());
+        synchronized (tickets) {
+            if (tickets.remove(message, ticket)) {
+                tickets.put(whole, ticket);
+                away -= ticket.bytes();
+            }
+        }
+        return whole;
+    }
+
+    @Override
+    public long spilledBytes() {
+        synchronized (tickets) {
+            return away;
+        }
+    }
+
+    @Override
+    public String name() {
+        return name.substring(name.indexOf('\n') + 1);
+    }
+
+    @Override
+    public StorageOutcomes.Saving save(UnifiedMessage message) {
+        CompletableFuture<Void> saved = new CompletableFuture<>();
+        return new StorageOutcomes.Saving(store.append(name, message, saved), saved);
+    }
+
+    @Override
+    public void keep(UnifiedMessage message) {
+        try {
+            DurableStore.Ticket ticket = store.append(name, message);
+            synchronized (tickets) {
+                tickets.put(message, ticket);
+            }
+        } catch (MpregException e) {
+            hub.unsaved.increment();
+            if (hub.warnings.allows()) {
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "a message on '"
+                                + message.topic()
+                                + "' waits in memory only for a durable name, because it could not"
+                                + " be kept on disk; "
+                                + hub.unsaved.sum()
+                                + " such messages on this node so far",
+                        e);
+            }
+        }
+    }
+
+    @Override
+    public void release(UnifiedMessage message) {
+        DurableStore.@Nullable Ticket ticket;
+        synchronized (tickets) {
+            ticket = tickets.remove(message);
+            if (ticket != null && message.payload() == DurableStore.SPILLED) {
+                away -= ticket.bytes();
+            }
+        }
+        if (ticket != null) {
+            ticket.release();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.mpreg.engine.pubsub.event;
+
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.pubsub.spi.Drop;
+import io.mpreg.engine.pubsub.spi.DropReason;
+import io.mpreg.engine.time.Clock;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Every dropped message by reason, and the last of them one by one.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class DropLedger {
+
+    private static final Logger LOG = System.getLogger(DropLedger.class.getName());
+
+    private final int capacity;
+    private final RateLimit warnings;
+    private final Object lock = new Object();
+
+    // Guarded by lock.
+    private final Map<DropReason, Long> counts = new EnumMap<>(DropReason.class);
+    private final ArrayDeque<DropRun> last = new ArrayDeque<>();
+    private int remembered;
+    private long all;
+
+    /**
+     * @param capacity how many of the last drops are remembered
+     */
+    public DropLedger(int capacity, Clock clock) {
+        this.capacity = capacity;
+        this.warnings = new RateLimit(Duration.ofSeconds(10), clock);
+        for (DropReason reason : DropReason.values()) {
+            counts.put(reason, 0L);
+        }
+    }
+
+    /**
+     * Notes drops, one at least; returns how many there were so far.
+     *
+     * @param owner tells whose they were
+     */
+    public long add(DropRun drops, Supplier<SubscriptionOwner> owner) {
+        long sum;
+        synchronized (lock) {
+            counts.merge(drops.reason(), (long) drops.size(), Long::sum);
+            all += drops.size();
+            sum = all;
+            last.addLast(drops);
+            remembered += drops.size();
+            while (remembered - last.getFirst().size() >= capacity) {
+                remembered -= last.removeFirst().size();
+            }
+        }
+        if (drops.reason().isLoss() && warnings.allows()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "subscription ''{0}''{1} lost a message on ''{2}'' ({3}): {4}; {5} messages"
+                            + " were dropped on this node so far",
+                    LogText.of(drops.subscription()),
+                    owner.get(),
+                    drops.first().topic(),
+                    drops.reason(),
+                    drops.reason().text(),
+                    sum);
+        }
+        return sum;
+    }
+
+    public Map<DropReason, Long> counts() {
+        synchronized (lock) {
+            return new EnumMap<>(counts);
+        }
+    }
+
+    /** The last drops, the oldest first. */
+    public List<Drop> last() {
+        List<Drop> drops = new ArrayList<>();
+        synchronized (lock) {
+            last.forEach(run -> run.into(drops));
+        }
+        drops.sort(Comparator.comparingLong(Drop::millis));
+        return List.copyOf(drops.subList(Math.max(0, drops.size() - capacity), drops.size()));
+    }
+}

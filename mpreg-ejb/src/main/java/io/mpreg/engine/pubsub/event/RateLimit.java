@@ -1,0 +1,29 @@
+package io.mpreg.engine.pubsub.event;
+
+import io.mpreg.engine.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Lets something happen once in a time.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class RateLimit {
+
+    private final long nanos;
+    private final Clock clock;
+    private final AtomicLong due;
+
+    public RateLimit(Duration every, Clock clock) {
+        this.nanos = every.toNanos();
+        this.clock = clock;
+        this.due = new AtomicLong(clock.nanos());
+    }
+
+    public boolean allows() {
+        long now = clock.nanos();
+        long then = due.get();
+        return now - then >= 0 && due.compareAndSet(then, now + nanos);
+    }
+}

@@ -1,0 +1,54 @@
+package io.mpreg.engine.pubsub.event;
+
+import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.monitor.EventRun;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries that the monitor was told of last. What one turn brings goes to many subscriptions
+ * alike as a rule, so their runs of events share what is the same in them.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; those that deliver different messages
+ * at a time share nothing.
+ */
+public final class SharedDeliveryRuns {
+
+    private volatile @Nullable EventRun last;
+
+    /** The deliveries of some messages of a batch, none of them replayed, at a time. */
+    EventRun run(MessageBatch batch, int from, int count, long now, Map<String, String> details) {
+        EventRun before = last;
+        if (before != null && isSame(before, batch, from, count, now)) {
+            return before.with(details);
+        }
+        EventRun run = new EventRun(DeliveryRecorder.TYPE, MpregSystem.PUBSUB, details, count);
+        for (int i = 0; i < count; i++) {
+            UnifiedMessage message = batch.get(from + i);
+            run.add(
+                    message.id(),
+                    ExchangeContext.correlation(message),
+                    message.topic(),
+                    now,
+                    ExchangeContext.latency(message, now, false));
+        }
+        last = run;
+        return run;
+    }
+
+    private static boolean isSame(
+            EventRun before, MessageBatch batch, int from, int count, long now) {
+        if (before.size() != count) {
+            return false;
+        }
+        for (int i = 0; i < count; i++) {
+            if (!before.tells(i, batch.get(from + i).id(), now)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

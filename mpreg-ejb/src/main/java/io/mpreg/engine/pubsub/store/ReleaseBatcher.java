@@ -1,0 +1,101 @@
+package io.mpreg.engine.pubsub.store;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.journal.Done;
+import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.time.Platform;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Releases records several at once: when enough have come together, or a moment after the first.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; what comes while the journal takes none
+ * waits for the next time.
+ */
+final class ReleaseBatcher {
+
+    private static final int BATCH_SIZE = 256;
+    private static final int MAX_BATCH = 4096;
+    private static final Duration DELAY = Duration.ofMillis(50);
+
+    private final Journal journal;
+    private final Level level;
+    private final Platform platform;
+    private final Object lock = new Object();
+
+    // Guarded by lock.
+    private List<DurableRecord> waiting = new ArrayList<>();
+    private boolean timed;
+
+    ReleaseBatcher(Journal journal, Level level, Platform platform) {
+        this.journal = journal;
+        this.level = level;
+        this.platform = platform;
+    }
+
+    void add(DurableRecord record) {
+        boolean enough;
+        boolean later;
+        synchronized (lock) {
+            waiting.add(record);
+            enough = waiting.size() % BATCH_SIZE == 0;
+            later = !enough && !timed;
+            timed |= later;
+        }
+        if (enough) {
+            flush();
+        } else if (later) {
+            platform.timers().schedule(DELAY, this::onTimer);
+        }
+    }
+
+    /** Releases what has come together, without waiting. */
+    void flush() {
+        for (List<DurableRecord> some = next(); !some.isEmpty(); some = next()) {
+            try {
+                journal.tryRelease(positions(some), level, Done.IGNORED);
+            } catch (MpregException e) {
+                // The journal is full of work, failed or closed; its status says so.
+                synchronized (lock) {
+                    waiting.addAll(some);
+                }
+                return;
+            }
+        }
+    }
+
+    /** Releases what has come together, waiting for room. */
+    void finish() {
+        for (List<DurableRecord> some = next(); !some.isEmpty(); some = next()) {
+            journal.release(positions(some), level, Done.IGNORED);
+        }
+    }
+
+    private void onTimer() {
+        synchronized (lock) {
+            timed = false;
+        }
+        flush();
+    }
+
+    private List<DurableRecord> next() {
+        synchronized (lock) {
+            if (waiting.size() <= MAX_BATCH) {
+                List<DurableRecord> all = waiting;
+                waiting = new ArrayList<>();
+                return all;
+            }
+            List<DurableRecord> rest = waiting.subList(MAX_BATCH, waiting.size());
+            List<DurableRecord> some = new ArrayList<>(waiting.subList(0, MAX_BATCH));
+            waiting = new ArrayList<>(rest);
+            return some;
+        }
+    }
+
+    private static long[] positions(List<DurableRecord> some) {
+        return some.stream().mapToLong(DurableRecord::position).toArray();
+    }
+}
