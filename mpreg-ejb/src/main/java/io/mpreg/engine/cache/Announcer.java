@@ -56,7 +56,7 @@ final class Announcer {
     }
 
     void written(Entry entry, Cause cause) {
-        entry.region().countWrite();
+        Region.of(entry).countWrite();
         if (monitor.watches(MpregSystem.CACHE)) {
             monitor.remember(
                     Event.of(
@@ -69,7 +69,7 @@ final class Announcer {
                             null),
                     entry.createdMillis());
         }
-        Region region = entry.region();
+        Region region = Region.of(entry);
         if (region.spec().mode() != RegionSpec.Mode.LOCAL) {
             Outlet outlet = region.topics().writes();
             if (outlet.isHeard(router)) {
@@ -87,7 +87,7 @@ final class Announcer {
     /** An entry came from another node. */
     void replicated(Entry entry, Cause cause) {
         note("cache.replicated", entry.id(), cause);
-        publish(entry.region(), CacheEvent.PUT, entry.key(), entry, cause);
+        publish(Region.of(entry), CacheEvent.PUT, entry.key(), entry, cause);
     }
 
     /** Nodes wrote a key without knowing of each other. */
@@ -120,7 +120,7 @@ final class Announcer {
 
     void removed(Entry entry, Cause cause) {
         note("cache.removed", entry.id(), cause);
-        publish(entry.region(), CacheEvent.REMOVE, entry.key(), null, cause);
+        publish(Region.of(entry), CacheEvent.REMOVE, entry.key(), null, cause);
     }
 
     /** A region was removed; of its entries each was told. */
@@ -144,19 +144,19 @@ final class Announcer {
         TopicName topic =
                 went == null
                         ? RegionTopics.invalidation(id)
-                        : went.region().topics().invalidation(id.key());
+                        : Region.of(went).topics().invalidation(id.key());
         if (router.reachesAnyone(topic, MessageKind.CACHE)) {
             send(topic, id, body("invalidate", id, null), CoordinationClass.INVALIDATION, cause);
         }
         if (went != null) {
-            publish(went.region(), CacheEvent.INVALIDATE, id.key(), null, cause);
+            publish(Region.of(went), CacheEvent.INVALIDATE, id.key(), null, cause);
         }
     }
 
     void left(Entry entry, Departure why) {
         CacheEvent event = why == Departure.EXPIRED ? CacheEvent.EXPIRE : CacheEvent.EVICT;
         publish(
-                entry.region(),
+                Region.of(entry),
                 event,
                 entry.key(),
                 null,
@@ -203,7 +203,7 @@ final class Announcer {
      * all others, which nobody asks for here.
      */
     private Ulid writing(Entry entry) {
-        long region = (long) entry.region().name().hashCode() << Integer.SIZE;
+        long region = (long) Region.of(entry).name().hashCode() << Integer.SIZE;
         return new Ulid(
                 entry.createdMillis() << Short.SIZE | base.high() & 0xFFFF,
                 base.low() + region + entry.version());

@@ -14,8 +14,7 @@ final class CacheCore {
     private final Cascade cascade;
     private final Loading loading;
     private final Announcer announcer;
-    private final Checkup checkup;
-    private final Fetching fetching;
+    private final CacheCluster cluster;
     private volatile boolean closed;
 
     CacheCore(
@@ -23,14 +22,12 @@ final class CacheCore {
             Cascade cascade,
             Loading loading,
             Announcer announcer,
-            Checkup checkup,
-            Fetching fetching) {
+            CacheCluster cluster) {
         this.regions = regions;
         this.cascade = cascade;
         this.loading = loading;
         this.announcer = announcer;
-        this.checkup = checkup;
-        this.fetching = fetching;
+        this.cluster = cluster;
     }
 
     Regions regions() {
@@ -49,12 +46,8 @@ final class CacheCore {
         return announcer;
     }
 
-    Checkup checkup() {
-        return checkup;
-    }
-
-    Fetching fetching() {
-        return fetching;
+    CacheCluster cluster() {
+        return cluster;
     }
 
     void open() {

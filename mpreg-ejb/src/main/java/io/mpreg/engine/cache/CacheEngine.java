@@ -3,7 +3,6 @@ package io.mpreg.engine.cache;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.Registration;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.peer.Peers;
@@ -16,7 +15,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,17 +34,13 @@ import org.jspecify.annotations.Nullable;
 public final class CacheEngine implements AutoCloseable {
 
     private final CacheSettings settings;
-    private final UlidSource ulids;
     private final Router router;
     private final Timers timers;
-    private final PeerDesk desk;
-    private final Announcer announcer;
+    private final CacheCluster cluster;
     private final Cascade cascade;
     private final CacheCore core;
-    private final PeerInbox inbox;
     private final Figures figures;
-    private final Set<Registration> rules = ConcurrentHashMap.newKeySet();
-    private final RouteReceiver foreign;
+    private final Map<RouteReceiver, TopicPattern> receivers = new ConcurrentHashMap<>();
     private volatile Timers.@Nullable Timer timer;
 
     /** The cache of a node on its own. */
@@ -63,7 +58,7 @@ public final class CacheEngine implements AutoCloseable {
                 ulids,
                 router,
                 monitor,
-                Peers.none(node.node()),
+                Optional.empty(),
                 MemoryBudget.unlimited());
     }
 
@@ -78,47 +73,45 @@ public final class CacheEngine implements AutoCloseable {
             UlidSource ulids,
             Router router,
             Monitor monitor,
-            Peers peers,
+            Optional<Peers> peers,
             MemoryBudget memory) {
         this.settings = settings;
-        this.ulids = ulids;
         this.router = router;
         this.timers = platform.timers();
         Ledger ledger =
-                new Ledger(
-                        platform.clock(),
-                        platform.workers(),
-                        memory,
-                        memory.account("cache", this::giveBack));
-        this.desk = new PeerDesk(node, platform.clock(), ulids, router, peers);
-        this.announcer = new Announcer(node, platform.clock(), ulids, router, monitor);
-        Regions regions = new Regions(settings, ledger, this::coordinator);
-        this.cascade = new Cascade(regions, ledger, announcer, desk);
-        Consistency consistency =
-                new Consistency(desk, timers, settings.coordination().checkTimeout());
-        this.core =
-                new CacheCore(
-                        regions,
-                        cascade,
-                        new Loading(ledger, announcer, ulids, settings.loadTimeout()),
-                        announcer,
-                        new Checkup(regions, cascade, consistency, platform),
-                        new Fetching(desk, platform, settings.coordination().checkTimeout()));
-        this.inbox = new PeerInbox(regions, cascade, desk, consistency);
+                new Ledger(platform.clock(), memory, memory.account("cache", this::giveBack));
+
+        Announcer announcer = new Announcer(node, platform.clock(), ulids, router, monitor);
+        Regions regions = new Regions(settings, ledger, this::attach);
+        if (peers.isPresent()) {
+            PeerDesk desk = new PeerDesk(node, platform.clock(), ulids, router, peers.get());
+            PeerCluster joined =
+                    new PeerCluster(settings, platform, regions, ledger, announcer, desk);
+            this.cluster = joined;
+            joined.listenTo(peers.get());
+        } else {
+            this.cluster = new SingleNode(node.node(), regions);
+        }
+        this.cascade = new Cascade(regions, ledger, announcer, cluster);
+        Loading loading = new Loading(ledger, announcer, ulids, settings.loadTimeout());
+        this.core = new CacheCore(regions, cascade, loading, announcer, cluster);
         this.figures =
                 new Figures(
                         regions,
-                        desk,
+                        platform.clock(),
                         router,
                         ulids,
                         node,
                         settings.coordination().analyticsInterval());
-        this.foreign = new ForeignInvalidation(node.cluster(), cascade);
-        router.add(ForeignInvalidation.pattern(node.cluster()), foreign);
         monitor.counts(MpregSystem.CACHE, regions::uses);
-        peers.deliverTo(inbox::receive);
+        subscribe(
+                ForeignInvalidation.pattern(node.cluster()),
+                new ForeignInvalidation(node.cluster(), cascade));
         for (Trigger trigger : settings.triggers()) {
-            invalidateOn(trigger.on(), trigger.region(), trigger.what());
+            String id = "cache-rule-" + ulids.next();
+            subscribe(
+                    trigger.on(),
+                    new InvalidationRule(id, trigger.region(), trigger.what(), cascade));
         }
         this.timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
     }
@@ -128,19 +121,15 @@ public final class CacheEngine implements AutoCloseable {
         cascade.settle();
     }
 
-    private Coordinator coordinator(Region region) {
-        return switch (region.spec().mode()) {
-            case LOCAL -> Coordinator.LOCAL;
-            case INVALIDATION -> new Invalidating(region, desk, cascade);
-            case REPLICATED -> new Replicating(region, settings, desk, cascade, announcer);
-        };
+    private CacheCluster.RegionListener attach(Region region) {
+        return cluster.attach(region);
     }
 
     private void tick() {
         if (core.isOpen()) {
             core.regions().all().forEach(Region::upkeep);
             cascade.settle();
-            inbox.tick();
+            cluster.tick();
             figures.tick();
             timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
         }
@@ -173,32 +162,9 @@ public final class CacheEngine implements AutoCloseable {
         return new CacheClients(this, context);
     }
 
-    /**
-     * Makes every message on matching topics invalidate something.
-     *
-     * @param region where; it need not be there yet
-     */
-    public Registration invalidateOn(TopicPattern pattern, String region, Invalidation what) {
-        what.check();
-        String id = "cache-rule-" + ulids.next();
-        InvalidationRule rule =
-                new InvalidationRule(id, Names.region(region), what, core.cascade());
-        Registration registration =
-                new Registration() {
-                    @Override
-                    public String id() {
-                        return id;
-                    }
-
-                    @Override
-                    public void close() {
-                        router.remove(pattern, rule);
-                        rules.remove(this);
-                    }
-                };
-        rules.add(registration);
-        router.add(pattern, rule);
-        return registration;
+    private void subscribe(TopicPattern pattern, RouteReceiver receiver) {
+        receivers.put(receiver, pattern);
+        router.add(pattern, receiver);
     }
 
     /** The names of the regions that there are. */
@@ -228,16 +194,6 @@ public final class CacheEngine implements AutoCloseable {
                 .map(place -> new Reservation(place, cascade));
     }
 
-    /** The figures of all regions, the busiest first. */
-    public List<RegionReport> analytics() {
-        return figures.report();
-    }
-
-    /** How many messages of other nodes could not be read. */
-    public long unreadableMessages() {
-        return inbox.unreadable();
-    }
-
     @Override
     public void close() {
         core.close();
@@ -245,7 +201,6 @@ public final class CacheEngine implements AutoCloseable {
         if (last != null) {
             last.cancel();
         }
-        router.remove(ForeignInvalidation.pattern(desk.cluster()), foreign);
-        Set.copyOf(rules).forEach(Registration::close);
+        receivers.forEach((receiver, pattern) -> router.remove(pattern, receiver));
     }
 }

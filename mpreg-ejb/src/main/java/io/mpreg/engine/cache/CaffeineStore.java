@@ -209,7 +209,16 @@ final class CaffeineStore implements Store {
         if (!vacated(entry)) {
             return false;
         }
-        left(entry, entry.leaving());
+        deadlines.remove(entry);
+        return true;
+    }
+
+    @Override
+    public boolean evict(Entry entry, Departure why) {
+        if (!vacated(entry)) {
+            return false;
+        }
+        left(entry, why);
         return true;
     }
 

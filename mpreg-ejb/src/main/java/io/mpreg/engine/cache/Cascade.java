@@ -2,7 +2,6 @@ package io.mpreg.engine.cache;
 
 import io.mpreg.engine.cache.peer.KeyRef;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -23,38 +22,59 @@ final class Cascade {
     private final Regions regions;
     private final Ledger ledger;
     private final Announcer announcer;
-    private final PeerDesk desk;
+    private final CacheCluster cluster;
 
-    Cascade(Regions regions, Ledger ledger, Announcer announcer, PeerDesk desk) {
+    Cascade(Regions regions, Ledger ledger, Announcer announcer, CacheCluster cluster) {
         this.regions = regions;
         this.ledger = ledger;
         this.announcer = announcer;
-        this.desk = desk;
+        this.cluster = cluster;
     }
 
-    /** Carries out an invalidation, and returns how many entries went. */
-    int invalidate(String region, Invalidation what, Cause cause) {
-        int count =
+    /** Carries out an invalidation and returns the number of entries dropped. */
+    int invalidate(String name, Invalidation what, Cause cause) {
+        Region region = regions.find(name);
+        Map<KeyRef, Entry> went = new LinkedHashMap<>();
+        List<KeyRef> keys =
                 switch (what.by()) {
-                    case KEY -> invalidateKey(new KeyRef(region, Names.key(what.value())), cause);
-                    case PATTERN -> invalidatePattern(region, what.value(), cause);
-                    case TAG -> invalidateTag(region, Names.tag(what.value()), cause);
-                    case DEPENDENCY -> invalidateDependency(region, what.value(), cause);
+                    case KEY ->
+                            dropKey(region, new KeyRef(name, Names.key(what.value())), went, cause);
+                    case PATTERN -> {
+                        KeyPattern pattern = KeyPattern.of(what.value());
+                        yield region == null ? List.of() : region.dropMatching(pattern, went);
+                    }
+                    case TAG -> {
+                        String tag = Names.tag(what.value());
+                        yield region == null ? List.of() : region.dropTagged(tag, went);
+                    }
+                    case DEPENDENCY -> Names.inputs(name, what.value());
                 };
+        follow(keys, what.by() == Invalidation.By.DEPENDENCY ? Set.copyOf(keys) : Set.of(), went);
+        announce(went, cause);
         settle();
-        tell(region, what, cause);
-        return count;
+        tell(name, what, cause);
+        return went.size();
+    }
+
+    private List<KeyRef> dropKey(
+            @Nullable Region region, KeyRef id, Map<KeyRef, Entry> went, Cause cause) {
+        Entry entry = null;
+        if (region != null) {
+            entry = region.drop(id);
+        } else {
+            ledger.flights().spoilAll(load -> load.id().equals(id));
+        }
+        if (entry != null) {
+            went.put(id, entry);
+        } else {
+            announcer.invalidated(id, null, cause);
+        }
+        return List.of(id);
     }
 
     private void tell(String name, Invalidation what, Cause cause) {
-        if (cause.remote()) {
-            return;
-        }
-        Region region = regions.find(name);
-        if (region != null) {
-            region.coordinator().invalidated(what);
-        } else {
-            desk.invalidateElsewhere(name, what);
+        if (!cause.remote()) {
+            cluster.invalidated(name, what);
         }
     }
 
@@ -68,7 +88,7 @@ final class Cascade {
                 List.of(id),
                 Set.of(),
                 (entry, fits) ->
-                        entry.region()
+                        Region.of(entry)
                                 .dropIf(
                                         entry.id(),
                                         present -> fits.test(present) && !told.test(present)),
@@ -85,7 +105,7 @@ final class Cascade {
             return;
         }
         Map<KeyRef, Entry> went = new LinkedHashMap<>();
-        follow(keys, Set.of(), (entry, fits) -> entry.region().dropHere(entry.id(), fits), went);
+        follow(keys, Set.of(), (entry, fits) -> Region.of(entry).dropHere(entry.id(), fits), went);
         announce(went, Cause.ofPeer());
         settle();
     }
@@ -107,7 +127,7 @@ final class Cascade {
 
     /** Takes out all entries of a region; what depends on them in others is invalidated. */
     long clear(Region region, Cause cause) {
-        Collection<KeyRef> keys = spoil(flight -> flight.id().region().equals(region.name()));
+        Collection<KeyRef> keys = region.markLoadsStale(load -> true);
         long count = 0;
         for (Entry found : region.entries()) {
             Entry entry = region.drop(found.id());
@@ -136,7 +156,7 @@ final class Cascade {
     boolean removeRegion(String name, Cause cause) {
         Region region = regions.remove(name);
         if (region != null) {
-            Collection<KeyRef> keys = spoil(flight -> flight.id().region().equals(name));
+            Collection<KeyRef> keys = region.markLoadsStale(load -> true);
             for (Entry found : region.entries()) {
                 Entry entry = region.dropHere(found.id(), any -> true);
                 if (entry != null) {
@@ -154,7 +174,7 @@ final class Cascade {
             announcer.removed(region, cause);
         }
         if (!cause.remote()) {
-            desk.removeElsewhere(name);
+            cluster.regionRemoved(name);
         }
         return region != null;
     }
@@ -168,8 +188,8 @@ final class Cascade {
         regions.giveBack(ledger.takeOwed());
         Entry doomed;
         while ((doomed = ledger.nextDoomed()) != null) {
-            if (dropped(doomed) != null) {
-                doomed.region().meters().invalidations.increment();
+            if (Region.of(doomed).dropHere(doomed.id(), doomed::equals) != null) {
+                Region.of(doomed).meters().countInvalidation();
                 announcer.invalidated(doomed.id(), doomed, Cause.REQUEST);
             }
         }
@@ -179,64 +199,6 @@ final class Cascade {
         }
     }
 
-    private int invalidateKey(KeyRef id, Cause cause) {
-        Region region = regions.find(id.region());
-        Map<KeyRef, Entry> went = new LinkedHashMap<>();
-        Entry entry = region == null ? spoiled(id) : region.drop(id);
-        if (entry != null) {
-            went.put(id, entry);
-        } else {
-            announcer.invalidated(id, null, cause);
-        }
-        follow(List.of(id), Set.of(), went);
-        return announce(went, cause);
-    }
-
-    private int invalidatePattern(String name, String text, Cause cause) {
-        KeyPattern pattern = KeyPattern.of(text);
-        Region region = regions.find(name);
-        if (region == null) {
-            return 0;
-        }
-        return invalidateAll(
-                spoil(f -> f.id().region().equals(name) && pattern.matches(f.id().key())),
-                region.entries(),
-                entry -> pattern.matches(entry.key()),
-                cause);
-    }
-
-    private int invalidateTag(String name, String tag, Cause cause) {
-        Region region = regions.find(name);
-        if (region == null) {
-            return 0;
-        }
-        return invalidateAll(
-                spoil(f -> f.id().region().equals(name) && f.tags().contains(tag)),
-                region.tagged(tag),
-                entry -> entry.traits().tags().contains(tag),
-                cause);
-    }
-
-    private int invalidateDependency(String name, String text, Cause cause) {
-        List<KeyRef> inputs = Names.inputs(name, text);
-        Map<KeyRef, Entry> went = new LinkedHashMap<>();
-        follow(inputs, Set.copyOf(inputs), went);
-        return announce(went, cause);
-    }
-
-    private int invalidateAll(
-            Collection<KeyRef> keys, Iterable<Entry> entries, Predicate<Entry> fits, Cause cause) {
-        Map<KeyRef, Entry> went = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            if (fits.test(entry)) {
-                keys.add(entry.id());
-                take(entry, fits, went);
-            }
-        }
-        follow(keys, Set.of(), went);
-        return announce(went, cause);
-    }
-
     /** How an entry is taken out, or its successor, if it fits; null if it does not. */
     private interface Taking {
         @Nullable Entry take(Entry entry, Predicate<Entry> fits);
@@ -244,7 +206,7 @@ final class Cascade {
 
     /** Takes out what depends on the keys, through any number of steps, except what is kept. */
     private void follow(Collection<KeyRef> from, Set<KeyRef> kept, Map<KeyRef, Entry> went) {
-        follow(from, kept, (entry, fits) -> entry.region().dropIf(entry.id(), fits), went);
+        follow(from, kept, (entry, fits) -> Region.of(entry).dropIf(entry.id(), fits), went);
     }
 
     private void follow(
@@ -257,7 +219,9 @@ final class Cascade {
         while (!open.isEmpty()) {
             KeyRef id = open.remove();
             // Loads first: one that ends meanwhile has filed its entry by then.
-            for (KeyRef loading : spoil(f -> f.inputs().contains(id) && !kept.contains(f.id()))) {
+            for (KeyRef loading :
+                    ledger.flights()
+                            .spoilAll(f -> f.inputs().contains(id) && !kept.contains(f.id()))) {
                 if (seen.add(loading)) {
                     open.add(loading);
                 }
@@ -277,30 +241,8 @@ final class Cascade {
         }
     }
 
-    /** Takes out what has the key of an entry now, which may be its successor, if it fits. */
-    private static void take(Entry entry, Predicate<Entry> fits, Map<KeyRef, Entry> went) {
-        Entry taken = entry.region().dropIf(entry.id(), fits);
-        if (taken != null) {
-            went.put(taken.id(), taken);
-        }
-    }
-
-    private static @Nullable Entry dropped(Entry entry) {
-        return entry.region().dropHere(entry.id(), present -> present == entry);
-    }
-
-    private int announce(Map<KeyRef, Entry> went, Cause cause) {
-        went.values().forEach(entry -> entry.region().meters().invalidations.increment());
+    private void announce(Map<KeyRef, Entry> went, Cause cause) {
+        went.values().forEach(entry -> Region.of(entry).meters().countInvalidation());
         went.forEach((id, entry) -> announcer.invalidated(id, entry, cause));
-        return went.size();
-    }
-
-    private @Nullable Entry spoiled(KeyRef id) {
-        spoil(flight -> flight.id().equals(id));
-        return null;
-    }
-
-    private Collection<KeyRef> spoil(Predicate<Flight> fits) {
-        return new ArrayList<>(ledger.flights().spoilAll(fits));
     }
 }

@@ -88,7 +88,7 @@ final class Checkup {
                 report.differences().stream()
                         .map(CacheDifference::node)
                         .distinct()
-                        .forEach(region.coordinator()::repair);
+                        .forEach(Coordinator.of(region)::repair);
             } else {
                 for (String key : differs) {
                     cascade.invalidate(name, Invalidation.key(key), Cause.REQUEST);

@@ -62,7 +62,7 @@ final class Comparison {
     private void compare(String from, Region here, Coordination.Checked answer) {
         // Copies of a source are each node's own: there, only other values are a difference.
         boolean same = here.spec().mode() == RegionSpec.Mode.REPLICATED;
-        Coordinator coordinator = here.coordinator();
+        Coordinator coordinator = Coordinator.of(here);
         Set<String> theirs = new HashSet<>();
         for (Coordination.Line line : answer.lines()) {
             theirs.add(line.key());

@@ -44,7 +44,7 @@ final class Consistency {
         boolean alone = region != null && region.spec().mode() == RegionSpec.Mode.LOCAL;
         Set<String> others = alone ? Set.of() : Set.copyOf(desk.others());
         long round = rounds.incrementAndGet();
-        Prints prints = region == null ? Prints.NOTHING : region.coordinator().prints();
+        Prints prints = region == null ? Prints.NOTHING : Coordinator.of(region).prints();
         Coordination.Check question = new Coordination.Check(name, round, prints, repair);
         Open check = new Open(new Comparison(name, region, others), new CompletableFuture<>());
         check.comparison()

@@ -38,9 +38,4 @@ public record ConsistencyReport(
         silent = Set.copyOf(silent);
         differences = List.copyOf(differences);
     }
-
-    /** Whether all answered and no difference is known. */
-    public boolean agrees() {
-        return silent.isEmpty() && differences.isEmpty() && !cut;
-    }
 }

@@ -4,7 +4,6 @@ import io.mpreg.engine.cache.peer.Coordination;
 import io.mpreg.engine.cache.peer.Prints;
 import io.mpreg.engine.time.VectorClock;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one region in step with the same region on other nodes.
@@ -12,26 +11,15 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. What says so is called under the stripe
  * of the key; it hands messages over and calls nobody.
  */
-interface Coordinator {
+interface Coordinator extends CacheCluster.RegionListener {
 
     /** A region that is kept in step with nothing. */
     Coordinator LOCAL = new Coordinator() {};
 
-    /** An entry was written by a caller; under its stripe. */
-    default void wrote(Entry entry) {}
-
-    /** An entry was loaded; under its stripe. */
-    default void loaded(Entry entry) {}
-
-    /**
-     * A key was taken out, whether or not it had an entry here; under its stripe.
-     *
-     * @param entry what it had
-     */
-    default void took(String key, @Nullable Entry entry) {}
-
-    /** An entry left this node only; perhaps while its store holds locks. */
-    default void left(Entry entry) {}
+    /** Returns the coordinator that {@link PeerCluster} attached to a region. */
+    static Coordinator of(Region region) {
+        return (Coordinator) region.listener();
+    }
 
     /** Something was invalidated here, at the request of somebody here; without locks. */
     default void invalidated(Invalidation what) {}
@@ -41,11 +29,6 @@ interface Coordinator {
 
     /** Learns how far another node is; without locks. */
     default void heard(String from, Coordination.Digest digest) {}
-
-    /** The number of the last message that this node told of the region. */
-    default long told() {
-        return 0;
-    }
 
     /** Does what is due; now and then, without locks. */
     default void tick() {}

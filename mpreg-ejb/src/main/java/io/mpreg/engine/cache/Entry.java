@@ -1,7 +1,6 @@
 package io.mpreg.engine.cache;
 
 import io.mpreg.api.Payload;
-import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.peer.KeyRef;
 import io.mpreg.engine.cache.peer.Traits;
 import java.util.Objects;
@@ -14,37 +13,46 @@ import org.jspecify.annotations.Nullable;
  */
 final class Entry extends Glance {
 
+    /** The region of an entry, as far as a store needs to know it. */
+    interface Owner {
+        String name();
+
+        /** Returns whether each entry has a replication record, which takes heap too. */
+        default boolean isReplicated() {
+            return false;
+        }
+    }
+
     private static final int OVERHEAD = 300;
     private static final int DEADLINE = 70;
 
-    private final Region region;
+    private final Owner owner;
     private final String key;
     private final long version;
     private final long createdMillis;
     private final Traits traits;
-    private volatile Departure leaving = Departure.REMOVED;
     private boolean refreshing;
     private final int size;
     private final int heap;
     private final @Nullable LiveStructure structure;
 
-    Entry(Region region, String key, Payload value, long version, long millis, Traits traits) {
-        this(region, key, value, null, version, millis, traits);
+    Entry(Owner owner, String key, Payload value, long version, long millis, Traits traits) {
+        this(owner, key, value, null, version, millis, traits);
     }
 
     /** An entry that is a data structure. */
     Entry(
-            Region region,
+            Owner owner,
             String key,
             LiveStructure structure,
             long version,
             long millis,
             Traits traits) {
-        this(region, key, null, structure, version, millis, traits);
+        this(owner, key, null, structure, version, millis, traits);
     }
 
     private Entry(
-            Region region,
+            Owner owner,
             String key,
             @Nullable Payload value,
             @Nullable LiveStructure structure,
@@ -53,7 +61,7 @@ final class Entry extends Glance {
             Traits traits) {
         super(value, traits.ends());
         this.structure = structure;
-        this.region = region;
+        this.owner = owner;
         this.key = key;
         this.version = version;
         this.createdMillis = millis;
@@ -73,12 +81,12 @@ final class Entry extends Glance {
         return structure;
     }
 
-    Region region() {
-        return region;
+    Owner owner() {
+        return owner;
     }
 
     KeyRef id() {
-        return new KeyRef(region.name(), key);
+        return new KeyRef(owner.name(), key);
     }
 
     String key() {
@@ -128,10 +136,10 @@ final class Entry extends Glance {
         if (value != null && value.value().isPresent()) {
             bytes += value.weight();
         }
-        if (region.spec().mode() == RegionSpec.Mode.REPLICATED) {
+        if (owner.isReplicated()) {
             bytes += OVERHEAD;
         }
-        if (traits != Traits.PLAIN) {
+        if (!traits.isPlain()) {
             bytes += traits.ends() ? DEADLINE : 0;
             for (String tag : traits.tags()) {
                 bytes += OVERHEAD + tag.length();
@@ -141,14 +149,5 @@ final class Entry extends Glance {
             }
         }
         return bytes;
-    }
-
-    /** Why it leaves if it is taken out now. */
-    Departure leaving() {
-        return leaving;
-    }
-
-    void leaves(Departure why) {
-        leaving = why;
     }
 }

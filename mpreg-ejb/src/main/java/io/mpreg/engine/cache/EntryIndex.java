@@ -1,7 +1,9 @@
 package io.mpreg.engine.cache;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -11,13 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class EntryIndex<K> {
 
-    private final ConcurrentHashMap<K, EntrySet> entries = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<K, Set<Entry>> entries = new ConcurrentHashMap<>();
 
     void add(K key, Entry entry) {
         entries.compute(
                 key,
                 (k, present) -> {
-                    EntrySet set = present == null ? new EntrySet() : present;
+                    Set<Entry> set = present == null ? new LinkedHashSet<>(2) : present;
                     set.add(entry);
                     return set;
                 });
@@ -44,7 +46,7 @@ final class EntryIndex<K> {
         entries.computeIfPresent(
                 key,
                 (k, present) -> {
-                    snapshot.addAll(present.values());
+                    snapshot.addAll(present);
                     return present;
                 });
         return snapshot;

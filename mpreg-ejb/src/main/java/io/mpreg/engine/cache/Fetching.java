@@ -2,9 +2,7 @@ package io.mpreg.engine.cache;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.PeerWarmUp;
-import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -13,7 +11,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches what another node has of a replicated region.
@@ -35,18 +32,7 @@ final class Fetching {
         this.timeout = timeout;
     }
 
-    CompletionStage<PeerWarmUp> fetch(String name, @Nullable Region region) {
-        if (region == null || region.spec().mode() != RegionSpec.Mode.REPLICATED) {
-            return CompletableFuture.failedFuture(
-                    MpregRequestException.field(
-                            "region",
-                            "'"
-                                    + name
-                                    + "' is "
-                                    + (region == null ? "not there" : region.spec().mode())
-                                    + "; only a REPLICATED region can be fetched from other nodes,"
-                                    + " any other is warmed by a loader"));
-        }
+    CompletionStage<PeerWarmUp> fetch(Region region) {
         Queue<String> peers = new ArrayDeque<>(desk.others());
         if (peers.isEmpty()) {
             return CompletableFuture.completedFuture(
@@ -70,7 +56,7 @@ final class Fetching {
                                     + " ms"));
             return;
         }
-        CompletableFuture<Long> fetched = region.coordinator().fetch(peer);
+        CompletableFuture<Long> fetched = Coordinator.of(region).fetch(peer);
         Timers.Timer timer = platform.timers().schedule(timeout, () -> fetched.cancel(false));
         fetched.whenCompleteAsync(
                 (count, failure) -> {

@@ -4,19 +4,18 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.CacheStats;
 import io.mpreg.engine.cache.peer.CoordinationClass;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Json;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -27,7 +26,7 @@ import java.util.Map;
 final class Figures {
 
     private final Regions regions;
-    private final PeerDesk desk;
+    private final Clock clock;
     private final Router router;
     private final UlidSource ulids;
     private final NodeInfo node;
@@ -36,44 +35,23 @@ final class Figures {
 
     Figures(
             Regions regions,
-            PeerDesk desk,
+            Clock clock,
             Router router,
             UlidSource ulids,
             NodeInfo node,
             Duration interval) {
         this.regions = regions;
-        this.desk = desk;
+        this.clock = clock;
         this.router = router;
         this.ulids = ulids;
         this.node = node;
         this.interval = interval.toNanos();
-        this.last = desk.clock().nanos();
-    }
-
-    List<RegionReport> report() {
-        List<RegionReport> all = new ArrayList<>();
-        regions.all().forEach(region -> all.add(report(region)));
-        all.sort(
-                Comparator.comparingLong((RegionReport r) -> -r.stats().hits() - r.stats().misses())
-                        .thenComparing(RegionReport::region));
-        return all;
-    }
-
-    private static RegionReport report(Region region) {
-        Meters meters = region.meters();
-        return new RegionReport(
-                region.name(),
-                region.spec().mode(),
-                region.stats(),
-                meters.gaps.sum(),
-                meters.conflicts.sum(),
-                meters.refreshes.sum(),
-                meters.failedRefreshes.sum());
+        this.last = clock.nanos();
     }
 
     /** Publishes figures if it is time and somebody listens. */
     void tick() {
-        long now = desk.clock().nanos();
+        long now = clock.nanos();
         if (now - last < interval) {
             return;
         }
@@ -84,22 +62,23 @@ final class Figures {
     }
 
     private void publish(Region region) {
-        RegionReport report = report(region);
+        CacheStats stats = region.stats();
+        Meters meters = region.meters();
         Map<String, Number> figures = new LinkedHashMap<>();
-        figures.put("hits", report.stats().hits());
-        figures.put("misses", report.stats().misses());
-        figures.put("hit_rate", report.stats().hitRate());
-        figures.put("size", report.stats().size());
-        figures.put("bytes", report.stats().bytes());
-        figures.put("loads", report.stats().loads());
-        figures.put("load_ms", report.stats().averageLoadMs());
-        figures.put("evictions", report.stats().evictions());
-        figures.put("memory_evictions", report.stats().memoryEvictions());
-        figures.put("expirations", report.stats().expirations());
-        figures.put("invalidations", report.stats().invalidations());
-        figures.put("gaps", report.gaps());
-        figures.put("conflicts", report.conflicts());
-        figures.put("refreshes", report.refreshes());
+        figures.put("hits", stats.hits());
+        figures.put("misses", stats.misses());
+        figures.put("hit_rate", stats.hitRate());
+        figures.put("size", stats.size());
+        figures.put("bytes", stats.bytes());
+        figures.put("loads", stats.loads());
+        figures.put("load_ms", stats.averageLoadMs());
+        figures.put("evictions", stats.evictions());
+        figures.put("memory_evictions", stats.memoryEvictions());
+        figures.put("expirations", stats.expirations());
+        figures.put("invalidations", stats.invalidations());
+        figures.put("gaps", meters.gaps());
+        figures.put("conflicts", meters.conflicts());
+        figures.put("refreshes", meters.refreshes());
         figures.forEach((metric, value) -> publish(region, metric, value));
     }
 
@@ -124,7 +103,7 @@ final class Figures {
                         Payload.json(Json.write(body)),
                         new Headers(Map.of("region", region.name(), "metric", metric)),
                         Provenance.local(MpregSystem.CACHE, node.cluster()),
-                        desk.clock().millis(),
+                        clock.millis(),
                         UnifiedMessage.NO_DEADLINE));
     }
 }

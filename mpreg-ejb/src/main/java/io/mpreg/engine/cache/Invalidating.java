@@ -31,7 +31,7 @@ final class Invalidating implements Coordinator {
 
     Invalidating(Region region, PeerDesk desk, Cascade cascade) {
         this.region = region;
-        this.told = region.firstNumber();
+        this.told = desk.firstNumber();
         this.desk = desk;
         this.cascade = cascade;
     }
@@ -114,9 +114,9 @@ final class Invalidating implements Coordinator {
     }
 
     @Override
-    public long told() {
+    public void detached() {
         synchronized (order) {
-            return told;
+            desk.numbered(told);
         }
     }
 
@@ -141,7 +141,7 @@ final class Invalidating implements Coordinator {
     }
 
     private void dropAll() {
-        region.meters().gaps.increment();
+        region.meters().countGap();
         cascade.invalidate(region.name(), Invalidation.pattern("#"), Cause.ofPeer());
     }
 

@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +23,9 @@ final class Ledger {
     record Left(Entry entry, Departure why) {}
 
     private final Clock clock;
-    private final Executor workers;
     private final MemoryBudget budget;
     private final MemoryAccount memory;
     private final AtomicLong owed = new AtomicLong();
-    private final AtomicLong firstNumber = new AtomicLong();
     private final Stripes stripes = new Stripes();
     private final Flights flights = new Flights(stripes);
     private final EntryIndex<KeyRef> dependents = new EntryIndex<>();
@@ -39,16 +36,10 @@ final class Ledger {
     /**
      * @param memory what the regions take of the heap, as a part of the budget
      */
-    Ledger(Clock clock, Executor workers, MemoryBudget budget, MemoryAccount memory) {
+    Ledger(Clock clock, MemoryBudget budget, MemoryAccount memory) {
         this.budget = budget;
         this.memory = memory;
         this.clock = clock;
-        this.workers = workers;
-    }
-
-    /** Where what nobody waits for is done. */
-    Executor workers() {
-        return workers;
     }
 
     Clock clock() {
@@ -89,18 +80,6 @@ final class Ledger {
     /** The bytes that are to be given back; whoever asks does so. */
     long takeOwed() {
         return owed.getAndSet(0);
-    }
-
-    /**
-     * The number after which a new region counts what it tells other nodes: none that a removed
-     * region of the same name has used.
-     */
-    long firstNumber() {
-        return firstNumber.get();
-    }
-
-    void numbered(long last) {
-        firstNumber.accumulateAndGet(last, Math::max);
     }
 
     Stripes stripes() {

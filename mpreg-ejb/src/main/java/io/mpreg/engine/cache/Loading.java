@@ -116,9 +116,9 @@ final class Loading {
         if (ledger.flights().board(flight) == null) {
             try {
                 fly(flight, request);
-                request.region().meters().refreshes.increment();
+                request.region().meters().countRefresh();
             } catch (MpregException failed) {
-                request.region().meters().failedRefreshes.increment();
+                // The old entry stays, and its next reader tries again.
             }
         }
     }
@@ -183,11 +183,10 @@ final class Loading {
             long took = ledger.clock().nanos() - start;
             PutOptions costed = how.cost().isZero() ? how.cost(Duration.ofNanos(took)) : how;
             Entry kept = region.keep(flight, value, region.traits(costed));
-            region.meters().loads.increment();
-            region.meters().loadNanos.add(took);
+            region.meters().countLoad(took);
             if (old != null) {
                 old.endRefresh();
-                region.meters().refreshes.increment();
+                region.meters().countRefresh();
             }
             if (kept != null) {
                 announcer.written(kept, cause);
@@ -202,7 +201,6 @@ final class Loading {
                                     failed(flight.id(), "whoever computed the value gave up", null))
                     && old != null) {
                 old.endRefresh();
-                region.meters().failedRefreshes.increment();
             }
         }
     }
@@ -217,8 +215,7 @@ final class Loading {
             Entry kept = request.region().keep(flight, value, traits(request, took));
             landed = true;
             flight.result().complete(value);
-            request.region().meters().loads.increment();
-            request.region().meters().loadNanos.add(took);
+            request.region().meters().countLoad(took);
             if (kept != null) {
                 announcer.written(kept, request.cause());
             }

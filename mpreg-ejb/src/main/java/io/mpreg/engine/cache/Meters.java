@@ -7,24 +7,23 @@ import java.util.concurrent.atomic.LongAdder;
 final class Meters {
 
     final UseCounts uses = new UseCounts();
-    final LongAdder loads = new LongAdder();
-    final LongAdder loadNanos = new LongAdder();
-    final LongAdder evictions = new LongAdder();
+    private final LongAdder loads = new LongAdder();
+    private final LongAdder loadNanos = new LongAdder();
+    private final LongAdder evictions = new LongAdder();
 
     /** How many of the evictions were for want of memory. */
-    final LongAdder reclaimed = new LongAdder();
+    private final LongAdder reclaimed = new LongAdder();
 
-    final LongAdder expirations = new LongAdder();
-    final LongAdder invalidations = new LongAdder();
+    private final LongAdder expirations = new LongAdder();
+    private final LongAdder invalidations = new LongAdder();
 
     /** How often something that another node told was missing. */
-    final LongAdder gaps = new LongAdder();
+    private final LongAdder gaps = new LongAdder();
 
     /** How often writers did not know of each other. */
-    final LongAdder conflicts = new LongAdder();
+    private final LongAdder conflicts = new LongAdder();
 
-    final LongAdder refreshes = new LongAdder();
-    final LongAdder failedRefreshes = new LongAdder();
+    private final LongAdder refreshes = new LongAdder();
 
     static final CacheStats NOTHING = new CacheStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
@@ -44,5 +43,45 @@ final class Meters {
                 expirations.sum(),
                 invalidations.sum(),
                 reclaimed.sum());
+    }
+
+    void countLoad(long nanos) {
+        loads.increment();
+        loadNanos.add(nanos);
+    }
+
+    void countEviction(Departure why) {
+        (why == Departure.EXPIRED ? expirations : evictions).increment();
+        if (why == Departure.RECLAIMED) {
+            reclaimed.increment();
+        }
+    }
+
+    void countInvalidation() {
+        invalidations.increment();
+    }
+
+    void countGap() {
+        gaps.increment();
+    }
+
+    void countConflict() {
+        conflicts.increment();
+    }
+
+    void countRefresh() {
+        refreshes.increment();
+    }
+
+    long gaps() {
+        return gaps.sum();
+    }
+
+    long conflicts() {
+        return conflicts.sum();
+    }
+
+    long refreshes() {
+        return refreshes.sum();
     }
 }

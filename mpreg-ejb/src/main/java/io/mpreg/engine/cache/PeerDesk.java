@@ -20,6 +20,7 @@ import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Makes messages of what the caches of the cluster tell each other, and hands them over.
@@ -34,6 +35,7 @@ final class PeerDesk {
     private final UlidSource ulids;
     private final Router router;
     private final Peers peers;
+    private final AtomicLong firstNumber = new AtomicLong();
     private final Provenance provenance;
 
     PeerDesk(NodeInfo node, Clock clock, UlidSource ulids, Router router, Peers peers) {
@@ -47,10 +49,6 @@ final class PeerDesk {
 
     String self() {
         return peers.self();
-    }
-
-    String cluster() {
-        return node.cluster();
     }
 
     boolean alone() {
@@ -117,5 +115,17 @@ final class PeerDesk {
                 provenance,
                 clock.millis(),
                 UnifiedMessage.NO_DEADLINE);
+    }
+
+    /**
+     * The number after which a new region counts what it tells other nodes: none that a removed
+     * region of the same name has used.
+     */
+    long firstNumber() {
+        return firstNumber.get();
+    }
+
+    void numbered(long last) {
+        firstNumber.accumulateAndGet(last, Math::max);
     }
 }

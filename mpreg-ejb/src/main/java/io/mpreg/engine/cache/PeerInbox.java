@@ -11,7 +11,6 @@ import io.mpreg.engine.cache.peer.Prints;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.VectorClock;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +27,6 @@ final class PeerInbox {
     private final Cascade cascade;
     private final PeerDesk desk;
     private final Consistency consistency;
-    private final LongAdder unreadable = new LongAdder();
-    private final LongAdder refused = new LongAdder();
     private Coordination.@Nullable Digest last;
     private int repeated;
     private int turn;
@@ -41,16 +38,6 @@ final class PeerInbox {
         this.consistency = consistency;
     }
 
-    /** How many messages of others could not be read. */
-    long unreadable() {
-        return unreadable.sum();
-    }
-
-    /** How many regions of others this node had no room for. */
-    long refused() {
-        return refused.sum();
-    }
-
     /** Takes a message of another node, inside the correlation id of what that one did. */
     void receive(String from, UnifiedMessage message) {
         Object before = Correlation.enter(message.headers().values().get(Headers.CORRELATION_ID));
@@ -58,7 +45,6 @@ final class PeerInbox {
             received(from, CoordinationCodec.read(message.payload(), desk.clock().nanos()));
         } catch (MpregProtocolException | MpregRequestException | IllegalArgumentException e) {
             // Of another version, or damaged: what it meant is found missing by the next digest.
-            unreadable.increment();
         } finally {
             Correlation.leave(before);
         }
@@ -84,7 +70,7 @@ final class PeerInbox {
             region = make(state);
         }
         if (region != null) {
-            region.coordinator().receive(from, told);
+            Coordinator.of(region).receive(from, told);
         } else if (told instanceof Coordination.Invalidate invalidate) {
             cascade.invalidate(
                     invalidate.region(),
@@ -102,14 +88,14 @@ final class PeerInbox {
         try {
             regions.create(state.region(), state.spec());
         } catch (MpregLimitException full) {
-            refused.increment();
+            // No room for another region. The next digest that names it causes another attempt.
         }
         return regions.find(state.region());
     }
 
     private void compared(String from, Coordination.Digest digest) {
         for (Region region : regions.all()) {
-            region.coordinator().heard(from, digest);
+            Coordinator.of(region).heard(from, digest);
         }
         for (String name : digest.held().keySet()) {
             if (regions.find(name) == null && !regions.wasRemoved(name)) {
@@ -131,8 +117,8 @@ final class PeerInbox {
                         : Survey.answer(region, check));
         if (region != null
                 && check.repair()
-                && region.coordinator().prints().differing(check.prints()) != 0) {
-            region.coordinator().repair(from);
+                && Coordinator.of(region).prints().differing(check.prints()) != 0) {
+            Coordinator.of(region).repair(from);
         }
     }
 
@@ -140,8 +126,8 @@ final class PeerInbox {
     synchronized void tick() {
         DigestParts parts = new DigestParts();
         for (Region region : regions.all()) {
-            region.coordinator().tick();
-            region.coordinator().digest(parts);
+            Coordinator.of(region).tick();
+            Coordinator.of(region).digest(parts);
         }
         List<String> others = desk.others();
         if (others.isEmpty() || parts.isEmpty()) {

@@ -83,12 +83,17 @@ final class RankedStore implements Store {
     }
 
     @Override
-    public synchronized boolean remove(Entry entry) {
+    public boolean remove(Entry entry) {
+        return evict(entry, Departure.REMOVED);
+    }
+
+    @Override
+    public synchronized boolean evict(Entry entry, Departure why) {
         Ranked ranked = entries.get(entry.key());
         if (ranked == null || ranked.entry() != entry) {
             return false;
         }
-        take(ranked, entry.leaving());
+        take(ranked, why);
         return true;
     }
 
@@ -184,6 +189,8 @@ final class RankedStore implements Store {
             byEnd.remove(ranked);
         }
         ranking.left(ranked, why);
-        listener.departed(ranked.entry(), why);
+        if (why != Departure.REMOVED) {
+            listener.departed(ranked.entry(), why);
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.peer.KeyRef;
 import io.mpreg.engine.cache.peer.Traits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. Writes of one key come one at a time,
  * under its stripe; reads take no lock.
  */
-final class Region implements Store.Listener {
+final class Region implements Entry.Owner, Store.Listener {
 
     /** After how many reads of a thread the store catches up. */
     private static final int BETWEEN_UPKEEPS = 1023;
@@ -38,12 +39,12 @@ final class Region implements Store.Listener {
     private final long refreshMillis;
     private final Ledger ledger;
     private final RegionTopics topics;
-    private final EventRule news;
+    private final RegionEventFilter news;
     private final boolean tellsReads;
-    private final Coordinator coordinator;
+    private final CacheCluster.RegionListener listener;
     private final Store store;
     private final Meters meters = new Meters();
-    private final Filing filing;
+    private final EntryIndex<String> tags = new EntryIndex<>();
     private final AtomicLong versions = new AtomicLong();
     private volatile boolean removed;
 
@@ -52,7 +53,7 @@ final class Region implements Store.Listener {
             RegionSpec spec,
             CacheSettings settings,
             Ledger ledger,
-            Function<Region, Coordinator> coordination) {
+            Function<Region, CacheCluster.RegionListener> coordination) {
         this.name = name;
         this.spec = spec;
         this.timeToLive = settings.timeToLiveOf(spec);
@@ -62,16 +63,33 @@ final class Region implements Store.Listener {
                         .map(age -> Math.max(1, age.toMillis()))
                         .orElse(0L);
         this.ledger = ledger;
-        this.filing = new Filing(new EntryIndex<>(), ledger.dependents());
         this.topics = new RegionTopics(name, spec.mode());
-        this.news = EventRule.of(settings, name);
+        this.news = RegionEventFilter.of(settings, name);
         this.tellsReads = news.publishes(CacheEvent.HIT) || news.publishes(CacheEvent.MISS);
-        this.coordinator = coordination.apply(this);
-        this.store = Stores.open(spec, settings, ledger, this);
+        this.listener = coordination.apply(this);
+        this.store =
+                Stores.open(
+                        spec,
+                        settings,
+                        ledger.clock(),
+                        entry -> ledger.dependents().has(entry.id()),
+                        this);
     }
 
-    String name() {
+    /** Returns the region that created an entry. */
+    static Region of(Entry entry) {
+        return (Region) entry.owner();
+    }
+
+    @Override
+    public String name() {
         return name;
+    }
+
+    @Override
+    public boolean isReplicated() {
+        return spec.mode() == RegionSpec.Mode.REPLICATED
+                && listener != CacheCluster.RegionListener.NONE;
     }
 
     RegionSpec spec() {
@@ -122,9 +140,9 @@ final class Region implements Store.Listener {
                 && ledger.clock().millis() - entry.createdMillis() >= refreshMillis;
     }
 
-    /** What keeps it in step with other nodes. */
-    Coordinator coordinator() {
-        return coordinator;
+    /** Returns the listener that the cluster attached to this region. */
+    CacheCluster.RegionListener listener() {
+        return listener;
     }
 
     Meters meters() {
@@ -179,10 +197,6 @@ final class Region implements Store.Listener {
         return store.entries();
     }
 
-    List<Entry> tagged(String tag) {
-        return filing.tags().of(tag);
-    }
-
     Optional<Duration> timeLeft(Entry entry) {
         return store.timeLeft(entry);
     }
@@ -190,11 +204,6 @@ final class Region implements Store.Listener {
     CacheStats stats() {
         store.settle();
         return meters.stats(store.size(), space.bytes());
-    }
-
-    /** After which number it begins to count what it tells other nodes. */
-    long firstNumber() {
-        return ledger.firstNumber();
     }
 
     /** Whether it has been removed; what is still written to it goes at once. */
@@ -205,7 +214,7 @@ final class Region implements Store.Listener {
     /** Begins to remove it; who writes to it from now on sees that. */
     void remove() {
         removed = true;
-        ledger.numbered(coordinator.told());
+        listener.detached();
     }
 
     /** Does what was put off. */
@@ -326,7 +335,7 @@ final class Region implements Store.Listener {
                 ledger.flights().land(flight);
             } else {
                 ledger.flights().spoil(flight.id());
-                coordinator.loaded(entry);
+                listener.loaded(entry);
             }
             return entry;
         } finally {
@@ -341,10 +350,55 @@ final class Region implements Store.Listener {
         try {
             ledger.flights().spoil(id);
             Entry entry = takeOut(id, present -> true);
-            coordinator.took(id.key(), entry);
+            listener.took(id.key());
             return entry;
         } finally {
             stripe.unlock();
+        }
+    }
+
+    /**
+     * Drops the entries with a tag, and marks the loads with that tag as stale.
+     *
+     * @param dropped receives the dropped entries
+     * @return the keys that are now invalid
+     */
+    List<KeyRef> dropTagged(String tag, Map<KeyRef, Entry> dropped) {
+        // Loads first: a load that completes meanwhile has indexed its entry by then.
+        List<KeyRef> keys = markLoadsStale(load -> load.tags().contains(tag));
+        dropAll(tags.of(tag), entry -> entry.traits().tags().contains(tag), keys, dropped);
+        return keys;
+    }
+
+    /** Like {@link #dropTagged}, for the keys that match a pattern. */
+    List<KeyRef> dropMatching(KeyPattern pattern, Map<KeyRef, Entry> dropped) {
+        List<KeyRef> keys = markLoadsStale(load -> pattern.matches(load.id().key()));
+        dropAll(store.entries(), entry -> pattern.matches(entry.key()), keys, dropped);
+        return keys;
+    }
+
+    /** Marks the matching loads of this region as stale, and returns their keys in a new list. */
+    List<KeyRef> markLoadsStale(Predicate<Flight> fits) {
+        return new ArrayList<>(
+                ledger.flights()
+                        .spoilAll(load -> load.id().region().equals(name) && fits.test(load)));
+    }
+
+    private void dropAll(
+            Iterable<Entry> candidates,
+            Predicate<Entry> fits,
+            List<KeyRef> keys,
+            Map<KeyRef, Entry> dropped) {
+        for (Entry candidate : candidates) {
+            if (fits.test(candidate)) {
+                KeyRef id = candidate.id();
+                keys.add(id);
+                // The key may have a newer entry by now, which is tested again under its lock.
+                Entry entry = dropIf(id, fits);
+                if (entry != null) {
+                    dropped.put(id, entry);
+                }
+            }
         }
     }
 
@@ -357,7 +411,7 @@ final class Region implements Store.Listener {
             if (entry != null) {
                 // Whoever loads the key anew began before, or has found this entry.
                 ledger.flights().spoil(id);
-                coordinator.took(id.key(), entry);
+                listener.took(id.key());
             }
             return entry;
         } finally {
@@ -372,7 +426,7 @@ final class Region implements Store.Listener {
         try {
             Entry entry = takeOut(id, fits);
             if (entry != null) {
-                coordinator.left(entry);
+                listener.left(entry);
             }
             return entry;
         } finally {
@@ -397,7 +451,12 @@ final class Region implements Store.Listener {
 
     /** Takes an entry out for its coordinator, which holds its stripe. */
     boolean discard(Entry entry) {
-        return store.remove(entry);
+        if (!store.remove(entry)) {
+            return false;
+        }
+        space.left(entry);
+        unindex(entry);
+        return true;
     }
 
     /** Puts an entry in for its coordinator, which holds its stripe; null if it is too large. */
@@ -417,24 +476,33 @@ final class Region implements Store.Listener {
 
     private @Nullable Entry takeOut(KeyRef id, Predicate<Entry> fits) {
         Entry entry = store.peek(id.key());
-        return entry != null && fits.test(entry) && store.remove(entry) ? entry : null;
+        return entry != null && fits.test(entry) && discard(entry) ? entry : null;
     }
 
     @Override
     public void departed(Entry entry, Departure why) {
         if (why != Departure.REPLACED) {
             space.left(entry);
-        }
-        if (why.makesRoom() || why == Departure.EXPIRED) {
-            (why == Departure.EXPIRED ? meters.expirations : meters.evictions).increment();
-            if (why == Departure.RECLAIMED) {
-                meters.reclaimed.increment();
-            }
+            meters.countEviction(why);
             ledger.leftByItself(entry, why);
-            coordinator.left(entry);
+            listener.left(entry);
         }
-        if (entry.traits() != Traits.PLAIN) {
-            filing.remove(entry);
+        unindex(entry);
+    }
+
+    private void index(Entry entry) {
+        Traits traits = entry.traits();
+        if (!traits.isPlain()) {
+            traits.tags().forEach(tag -> tags.add(tag, entry));
+            traits.inputs().forEach(input -> ledger.dependents().add(input, entry));
+        }
+    }
+
+    private void unindex(Entry entry) {
+        Traits traits = entry.traits();
+        if (!traits.isPlain()) {
+            traits.tags().forEach(tag -> tags.remove(tag, entry));
+            traits.inputs().forEach(input -> ledger.dependents().remove(input, entry));
         }
     }
 
@@ -451,7 +519,7 @@ final class Region implements Store.Listener {
     private Entry wrote(Entry entry) {
         // Afterwards: a load that begins from now on finds the entry.
         ledger.flights().spoil(name, entry.key());
-        coordinator.wrote(entry);
+        listener.wrote(entry);
         return entry;
     }
 
@@ -467,14 +535,11 @@ final class Region implements Store.Listener {
     }
 
     private Entry place(Entry entry) {
-        Traits traits = entry.traits();
-        if (traits != Traits.PLAIN) {
-            // Before it can be found, so that whoever looks for it by tag or input sees it.
-            filing.add(entry);
-        }
+        // Before it can be found, so that whoever looks for it by tag or input sees it.
+        index(entry);
         store.put(entry);
         if (removed) {
-            store.remove(entry);
+            discard(entry);
         }
         space.shed(store);
         return entry;

@@ -29,6 +29,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ final class RegionClient implements CacheClient {
         Names.options(options);
         Entry entry = read(key);
         if (entry != null) {
-            if (entry.region().isOld(entry) && entry.beginRefresh()) {
+            if (Region.of(entry).isOld(entry) && entry.beginRefresh()) {
                 core.loading().refresh(request(key, type, loader, options), entry);
             }
             return decoded.of(entry, type).orElse(null);
@@ -136,7 +137,7 @@ final class RegionClient implements CacheClient {
         Names.options(options);
         Entry entry = read(key);
         if (entry != null) {
-            boolean old = entry.region().isOld(entry) && entry.beginRefresh();
+            boolean old = Region.of(entry).isOld(entry) && entry.beginRefresh();
             return new CacheLookup(
                     Optional.of(value(entry.value())),
                     old ? Optional.of(reserve(key, options, entry)) : Optional.empty());
@@ -255,13 +256,25 @@ final class RegionClient implements CacheClient {
     @Override
     public CompletionStage<PeerWarmUp> warmFromPeers() {
         core.open();
-        return core.fetching().fetch(name, core.regions().find(name));
+        Region region = core.regions().find(name);
+        if (region == null || region.spec().mode() != RegionSpec.Mode.REPLICATED) {
+            return CompletableFuture.failedFuture(
+                    MpregRequestException.field(
+                            "region",
+                            "'"
+                                    + name
+                                    + "' is "
+                                    + (region == null ? "not there" : region.spec().mode())
+                                    + "; only a REPLICATED region can be fetched from other nodes,"
+                                    + " so warm this one with a loader"));
+        }
+        return core.cluster().fetch(region);
     }
 
     @Override
     public CompletionStage<CacheCheck> check(boolean repair) {
         core.open();
-        return core.checkup().check(name, repair);
+        return core.cluster().check(name, repair);
     }
 
     @Override

@@ -24,13 +24,16 @@ final class Regions {
 
     private final CacheSettings settings;
     private final Ledger ledger;
-    private final Function<Region, Coordinator> coordination;
+    private final Function<Region, CacheCluster.RegionListener> coordination;
     private final ConcurrentHashMap<String, Region> regions = new ConcurrentHashMap<>();
     private final Map<String, Long> removed = new HashMap<>();
     private long formerUses;
     private boolean closed;
 
-    Regions(CacheSettings settings, Ledger ledger, Function<Region, Coordinator> coordination) {
+    Regions(
+            CacheSettings settings,
+            Ledger ledger,
+            Function<Region, CacheCluster.RegionListener> coordination) {
         this.settings = settings;
         this.ledger = ledger;
         this.coordination = coordination;

@@ -95,14 +95,14 @@ final class Replica {
             cascade.followed(new KeyRef(region.name(), fact.key()), entry -> knew(entry, known));
         }
         if (siblings.conflict()) {
-            region.meters().conflicts.increment();
+            region.meters().countConflict();
             announcer.conflict(region, fact.key(), siblings.facts());
         }
     }
 
     /** Whether who holds that much knew of an entry of this region. */
     private boolean knew(Entry entry, VectorClock known) {
-        if (entry.region() != region) {
+        if (Region.of(entry) != region) {
             return false;
         }
         Held held = facts.of(entry.key());
@@ -116,7 +116,7 @@ final class Replica {
     /** Drops what nodes wrote of which writes are missing. */
     void lost(List<String> owners) {
         List<KeyRef> went = new ArrayList<>();
-        region.meters().gaps.increment();
+        region.meters().countGap();
         facts.forEach(
                 (key, held) -> {
                     for (Fact fact : held.siblings().facts()) {

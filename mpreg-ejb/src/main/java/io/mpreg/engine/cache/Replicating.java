@@ -51,7 +51,7 @@ final class Replicating implements Coordinator {
             Cascade cascade,
             Announcer announcer) {
         this.region = region;
-        this.own = region.firstNumber();
+        this.own = desk.firstNumber();
         this.desk = desk;
         this.cascade = cascade;
         this.facts =
@@ -81,7 +81,7 @@ final class Replicating implements Coordinator {
     }
 
     @Override
-    public void took(String key, @Nullable Entry entry) {
+    public void took(String key) {
         // Told also of a key that is not known here any more: others may have it.
         tell(key, 0, stamp -> Fact.gone(key, stamp), null);
     }
@@ -325,9 +325,9 @@ final class Replicating implements Coordinator {
     }
 
     @Override
-    public long told() {
+    public void detached() {
         synchronized (order) {
-            return own;
+            desk.numbered(own);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.mpreg.engine.cache;
 
 import io.mpreg.api.Payload;
-import io.mpreg.engine.cache.peer.Traits;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +147,7 @@ final class Seat {
         heap = taken;
         bytes = size;
         usesBefore = (long) USES.getOpaque(this);
-        plain = holder.traits() == Traits.PLAIN;
+        plain = holder.traits().isPlain();
         boolean lasting =
                 !holder.ends() && holder.traits().inputs().isEmpty() && holder.structure() == null;
         VALUE.setRelease(this, lasting ? holder.value() : null);

@@ -90,8 +90,7 @@ final class Space {
 
     private static boolean shedOne(Store store) {
         for (Entry entry : store.next(1)) {
-            entry.leaves(Departure.EVICTED);
-            store.remove(entry);
+            store.evict(entry, Departure.EVICTED);
             return true;
         }
         return false;
@@ -114,8 +113,7 @@ final class Space {
                     went = false;
                     break;
                 }
-                entry.leaves(Departure.RECLAIMED);
-                if (store.remove(entry)) {
+                if (store.evict(entry, Departure.RECLAIMED)) {
                     left -= entry.heap();
                     went = true;
                 }

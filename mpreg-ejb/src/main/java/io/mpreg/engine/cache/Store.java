@@ -58,6 +58,9 @@ interface Store {
     /** Takes an entry out; false if it is not there any more. */
     boolean remove(Entry entry);
 
+    /** Removes an entry to make room and notifies the listener; returns false if it is gone. */
+    boolean evict(Entry entry, Departure why);
+
     /** The entries as of some moment during the iteration for each of them. */
     Iterable<Entry> entries();
 

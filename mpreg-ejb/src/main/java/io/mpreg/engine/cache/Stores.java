@@ -3,8 +3,10 @@ package io.mpreg.engine.cache;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.peer.Traits;
+import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Which store keeps a region by which policy. */
 final class Stores {
@@ -27,16 +29,19 @@ final class Stores {
     }
 
     static Store open(
-            RegionSpec spec, CacheSettings settings, Ledger ledger, Store.Listener listener) {
+            RegionSpec spec,
+            CacheSettings settings,
+            Clock clock,
+            Predicate<Entry> hasDependents,
+            Store.Listener listener) {
         long idle = CacheSettings.limit(spec.maxIdle()).map(Traits::nanos).orElse(Long.MAX_VALUE);
         Lifetime lifetime = new Lifetime(idle);
         long capacity = settings.entriesOf(spec);
         if (spec.policy() == RegionSpec.Policy.W_TINY_LFU) {
-            return new CaffeineStore(ledger.clock(), capacity, lifetime, listener);
+            return new CaffeineStore(clock, capacity, lifetime, listener);
         }
-        Ranking ranking =
-                Ranking.of(spec.policy(), capacity, entry -> ledger.dependents().has(entry.id()));
-        return new RankedStore(ledger.clock(), capacity, lifetime, ranking, listener);
+        Ranking ranking = Ranking.of(spec.policy(), capacity, hasDependents);
+        return new RankedStore(clock, capacity, lifetime, ranking, listener);
     }
 
     private static void check(String field, Optional<Duration> duration) {

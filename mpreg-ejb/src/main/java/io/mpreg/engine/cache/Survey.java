@@ -15,7 +15,7 @@ final class Survey {
 
     /** Answers a question, with the entries of the parts in which the asker has others. */
     static Coordination.Checked answer(Region region, Coordination.Check check) {
-        Coordinator coordinator = region.coordinator();
+        Coordinator coordinator = Coordinator.of(region);
         Prints prints = coordinator.prints();
         long mask = prints.differing(check.prints());
         List<Coordination.Line> lines = new ArrayList<>();

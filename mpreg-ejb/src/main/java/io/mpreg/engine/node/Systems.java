@@ -4,7 +4,6 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.Trigger;
-import io.mpreg.engine.cache.peer.Peers;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -78,7 +77,7 @@ final class Systems implements AutoCloseable {
                                     ulids,
                                     router,
                                     monitor,
-                                    Peers.none(info.node()),
+                                    Optional.empty(),
                                     memory));
             store =
                     new JournalStore(

@@ -125,7 +125,7 @@ public final class Agreement {
                             new UlidSource(time, random.split()),
                             new UnifiedRouter(info),
                             Monitor.OFF,
-                            network.peers(name),
+                            Optional.of(network.peers(name)),
                             MemoryBudget.unlimited());
             Node node =
                     new Node(

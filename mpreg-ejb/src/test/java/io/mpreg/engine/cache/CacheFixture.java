@@ -3,7 +3,6 @@ package io.mpreg.engine.cache;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
-import io.mpreg.engine.cache.peer.Peers;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -23,6 +22,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** A cache of one node on a virtual clock. */
@@ -81,14 +81,7 @@ public final class CacheFixture {
                 };
         engine =
                 new CacheEngine(
-                        settings,
-                        node,
-                        platform,
-                        ulids,
-                        router,
-                        monitor,
-                        Peers.none(node.node()),
-                        memory);
+                        settings, node, platform, ulids, router, monitor, Optional.empty(), memory);
     }
 
     public CacheClient client(String region) {
@@ -117,12 +110,6 @@ public final class CacheFixture {
                     }
                 });
         return messages;
-    }
-
-    /** What regions share that belong to no engine. */
-    Ledger ledger() {
-        MemoryBudget memory = MemoryBudget.unlimited();
-        return new Ledger(time, Runnable::run, memory, memory.account("cache"));
     }
 
     List<String> eventTypes() {

@@ -29,13 +29,7 @@ class FrontRowTest {
 
     private final CacheFixture cache = new CacheFixture();
     private final CacheClient region = cache.client("r");
-    private final Region home =
-            new Region(
-                    "home",
-                    RegionSpec.defaults(),
-                    CacheSettings.defaults(),
-                    cache.ledger(),
-                    any -> Coordinator.LOCAL);
+    private final Entry.Owner home = () -> "home";
 
     @Test
     void zipfIsFoundAsOftenAsWithThePolicyAlone() {

@@ -7,7 +7,6 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
-import io.mpreg.api.Registration;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
@@ -219,35 +218,42 @@ class InvalidationTest {
 
     @Test
     void aRuleTurnsAMessageIntoAnInvalidation() {
-        Registration rule =
-                cache.engine.invalidateOn(
-                        TopicPattern.of("catalog.#"), "r", Invalidation.tag("catalog"));
+        CacheFixture cache =
+                with(new Trigger(TopicPattern.of("catalog.#"), "r", Invalidation.tag("catalog")));
+        CacheClient region = cache.client("r");
         region.put("a", 1L, PutOptions.NONE.tags("catalog"));
         region.put("b", 1L);
 
-        publish("catalog.eu.changed");
+        publish(cache, "catalog.eu.changed");
         assertThat(region.contains("a")).isFalse();
         assertThat(region.contains("b")).isTrue();
 
-        rule.close();
-        region.put("a", 1L, PutOptions.NONE.tags("catalog"));
-        publish("catalog.eu.changed");
-        assertThat(region.contains("a")).isTrue();
+        TopicName topic = TopicName.of("catalog.eu.changed");
+        assertThat(cache.router.reachesAnyone(topic, MessageKind.PUBSUB)).isTrue();
+        cache.engine.close();
+        assertThat(cache.router.reachesAnyone(topic, MessageKind.PUBSUB)).isFalse();
     }
 
     @Test
     void whatHappensToAQueueOrACommandCanInvalidate() {
-        cache.engine.invalidateOn(
-                TopicPattern.of("mpreg.queue.orders.completed"), "r", Invalidation.key("a"));
-        cache.engine.invalidateOn(
-                TopicPattern.of("mpreg.rpc.command.*.completed"), "r", Invalidation.key("b"));
+        CacheFixture cache =
+                with(
+                        new Trigger(
+                                TopicPattern.of("mpreg.queue.orders.completed"),
+                                "r",
+                                Invalidation.key("a")),
+                        new Trigger(
+                                TopicPattern.of("mpreg.rpc.command.*.completed"),
+                                "r",
+                                Invalidation.key("b")));
+        CacheClient region = cache.client("r");
         region.put("a", 1L);
         region.put("b", 1L);
 
-        publish("mpreg.queue.orders.completed", MessageKind.CONTROL);
+        publish(cache, "mpreg.queue.orders.completed", MessageKind.CONTROL);
         assertThat(region.contains("a")).isFalse();
         assertThat(region.contains("b")).isTrue();
-        publish("mpreg.rpc.command.c1.completed", MessageKind.CONTROL);
+        publish(cache, "mpreg.rpc.command.c1.completed", MessageKind.CONTROL);
         assertThat(region.contains("b")).isFalse();
     }
 
@@ -277,10 +283,16 @@ class InvalidationTest {
 
     @Test
     void rulesThatSetOffEachOtherComeToAnEnd() {
-        cache.engine.invalidateOn(
-                TopicPattern.of("mpreg.cache.invalidation.a.#"), "b", Invalidation.key("k"));
-        cache.engine.invalidateOn(
-                TopicPattern.of("mpreg.cache.invalidation.b.#"), "a", Invalidation.key("k"));
+        CacheFixture cache =
+                with(
+                        new Trigger(
+                                TopicPattern.of("mpreg.cache.invalidation.a.#"),
+                                "b",
+                                Invalidation.key("k")),
+                        new Trigger(
+                                TopicPattern.of("mpreg.cache.invalidation.b.#"),
+                                "a",
+                                Invalidation.key("k")));
         cache.client("a").put("k", 1L);
         cache.client("b").put("k", 1L);
 
@@ -288,11 +300,11 @@ class InvalidationTest {
         assertThat(cache.client("b").contains("k")).isFalse();
     }
 
-    private void publish(String topic) {
-        publish(topic, MessageKind.PUBSUB);
+    private static void publish(CacheFixture cache, String topic) {
+        publish(cache, topic, MessageKind.PUBSUB);
     }
 
-    private void publish(String topic, MessageKind kind) {
+    private static void publish(CacheFixture cache, String topic, MessageKind kind) {
         cache.router.dispatch(
                 new UnifiedMessage(
                         cache.ulids.next(),
@@ -305,5 +317,9 @@ class InvalidationTest {
                         Provenance.local(MpregSystem.PUBSUB, "c1"),
                         cache.time.millis(),
                         UnifiedMessage.NO_DEADLINE));
+    }
+
+    private static CacheFixture with(Trigger... triggers) {
+        return new CacheFixture(CacheSettings.defaults().triggers(triggers));
     }
 }

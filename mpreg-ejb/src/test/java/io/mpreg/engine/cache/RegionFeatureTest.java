@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Refreshing ahead, bulk forms, weights, conditions of events, figures. */
 class RegionFeatureTest {
 
+    private int failedLoads;
+
     @Test
     void anOldEntryIsLoadedAnewWhileItStillHolds() {
         CacheFixture cache = new CacheFixture();
@@ -42,16 +44,19 @@ class RegionFeatureTest {
         truth.set(-1);
         assertThat(load(region, truth)).isEqualTo(2);
         assertThat(load(region, truth)).isEqualTo(2);
-        assertThat(cache.engine.analytics().get(0).refreshes()).isEqualTo(1);
-        assertThat(cache.engine.analytics().get(0).failedRefreshes()).isEqualTo(2);
+        List<UnifiedMessage> refreshes = cache.listen("mpreg.cache.analytics.refreshes.r");
+        cache.time.advance(Duration.ofSeconds(5));
+        assertThat(refreshes.get(0).payload().text()).endsWith("\"value\":1}");
+        assertThat(failedLoads).isEqualTo(2);
     }
 
-    private static Long load(CacheClient region, AtomicLong truth) {
+    private Long load(CacheClient region, AtomicLong truth) {
         return region.getOrLoad(
                 "k",
                 Long.class,
                 k -> {
                     if (truth.get() < 0) {
+                        failedLoads++;
                         throw new IllegalStateException("the source is down");
                     }
                     return truth.get();

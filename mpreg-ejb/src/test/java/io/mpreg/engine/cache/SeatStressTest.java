@@ -155,13 +155,7 @@ class SeatStressTest {
     /** A seat alone: neither its value nor its entry is older than either was before. */
     @Test
     void aSeatNeverGoesBack() throws Exception {
-        Region home =
-                new Region(
-                        "home",
-                        RegionSpec.defaults(),
-                        CacheSettings.defaults(),
-                        cache.ledger(),
-                        any -> Coordinator.LOCAL);
+        Entry.Owner home = () -> "home";
         Seat seat = new Seat(entry(home, 0), 1, 1);
         AtomicInteger running = new AtomicInteger(1);
         List<Future<Long>> readers = new ArrayList<>();
@@ -199,7 +193,7 @@ class SeatStressTest {
         }
     }
 
-    private static Entry entry(Region home, long n) {
+    private static Entry entry(Entry.Owner home, long n) {
         byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(n).array();
         return new Entry(home, "k", Payload.json(bytes), n, 0, Traits.PLAIN);
     }

@@ -36,28 +36,4 @@ public interface Peers {
      * sender come one at a time.
      */
     void deliverTo(BiConsumer<String, UnifiedMessage> receiver);
-
-    /** A node on its own. */
-    static Peers none(String self) {
-        return new Peers() {
-            @Override
-            public String self() {
-                return self;
-            }
-
-            @Override
-            public Set<String> others() {
-                return Set.of();
-            }
-
-            @Override
-            public void send(String peer, UnifiedMessage message) {}
-
-            @Override
-            public void broadcast(UnifiedMessage message) {}
-
-            @Override
-            public void deliverTo(BiConsumer<String, UnifiedMessage> receiver) {}
-        };
-    }
 }

@@ -1,27 +1,15 @@
 package io.mpreg.engine.cache.peer;
 
 import io.mpreg.api.cache.RegionSpec;
-import java.util.Comparator;
 
 /** Which of several writes counts whose writers did not know of each other. */
 public enum Resolver {
     /** The last one by the clocks of the writers. */
-    LAST_WRITER_WINS(Stamp.BY_TIME),
+    LAST_WRITER_WINS,
     /** The one of the highest quality, and among equals the last. */
-    HIGHEST_QUALITY(Stamp.BY_QUALITY),
+    HIGHEST_QUALITY,
     /** The last one until somebody writes what is right; an event tells of all. */
-    MANUAL(Stamp.BY_TIME);
-
-    private final Comparator<Stamp> order;
-
-    Resolver(Comparator<Stamp> order) {
-        this.order = order;
-    }
-
-    /** The write that counts is the greatest. */
-    public Comparator<Stamp> order() {
-        return order;
-    }
+    MANUAL;
 
     /**
      * The resolver of a region.

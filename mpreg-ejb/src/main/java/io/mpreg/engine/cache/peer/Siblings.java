@@ -2,6 +2,7 @@ package io.mpreg.engine.cache.peer;
 
 import io.mpreg.engine.time.VectorClock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -55,9 +56,11 @@ public record Siblings(List<Fact> facts) {
 
     /** The write that counts. */
     public Fact winner(Resolver resolver) {
+        Comparator<Stamp> order =
+                resolver == Resolver.HIGHEST_QUALITY ? Stamp.BY_QUALITY : Stamp.BY_TIME;
         Fact winner = facts.get(0);
         for (Fact other : facts) {
-            if (resolver.order().compare(other.stamp(), winner.stamp()) > 0) {
+            if (order.compare(other.stamp(), winner.stamp()) > 0) {
                 winner = other;
             }
         }

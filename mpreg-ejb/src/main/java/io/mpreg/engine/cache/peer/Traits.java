@@ -46,4 +46,10 @@ public record Traits(
         Duration most = Duration.ofDays(36_500);
         return (duration.compareTo(most) > 0 ? most : duration).toNanos();
     }
+
+    /** Returns whether this is the {@link #PLAIN} instance. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut: an equal instance takes the general path
+    public boolean isPlain() {
+        return this == PLAIN;
+    }
 }
