@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Arguments of calls as they stand in frames, with references at any depth. */
+/** The wire form of call arguments, with references at any depth. */
 final class ArgumentForm {
 
     private static final String REF = "$ref";
@@ -40,7 +40,7 @@ final class ArgumentForm {
         return all;
     }
 
-    /** Whether there is a reference among some values, at any depth. */
+    /** Returns whether any value contains a reference, at any depth. */
     static boolean refer(Iterable<?> values) {
         for (Object value : values) {
             if (refers(value, 0)) {
@@ -74,7 +74,7 @@ final class ArgumentForm {
         return false;
     }
 
-    /** Values without references, each encoded. */
+    /** Encodes positional arguments that contain no references. */
     List<Payload> values(List<?> values) {
         List<Payload> payloads = new ArrayList<>(values.size());
         for (Object value : values) {
@@ -83,7 +83,7 @@ final class ArgumentForm {
         return payloads;
     }
 
-    /** Named values without references, each encoded. */
+    /** Encodes named arguments that contain no references. */
     Map<String, Payload> values(Map<String, ?> values) {
         if (values.isEmpty()) {
             return Map.of();
@@ -108,7 +108,9 @@ final class ArgumentForm {
         return compound ? Payload.json(Json.write(tree(value))) : codec.encode(value);
     }
 
-    /* Nothing in a value is a reference, so nothing has to be quoted. */
+    /*
+     * The value contains no references, so it needs no quoting.
+     */
     private @Nullable Object tree(@Nullable Object value) {
         if (isObject(value)) {
             Map<String, @Nullable Object> object = new LinkedHashMap<>();
@@ -178,16 +180,16 @@ final class ArgumentForm {
     private Object object(Map<?, ?> map, int depth) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         map.forEach((name, item) -> object.put((String) name, one(item, depth + 1)));
-        boolean signifies =
+        boolean needsQuoting =
                 map.containsKey(EVENT)
                         || map.size() == 1 && (map.containsKey(REF) || map.containsKey(LITERAL));
-        return signifies ? Map.of(LITERAL, Payloads.toFrame(codec.encode(map))) : object;
+        return needsQuoting ? Map.of(LITERAL, Payloads.toFrame(codec.encode(map))) : object;
     }
 
-    /** A payload is a value, whatever its text looks like. */
+    /** Encodes a payload, and quotes it if its text could be read as a reference. */
     private static Object ready(Payload payload) {
         Object frame = Payloads.toFrame(payload);
-        boolean signifies = payload.isJson() && payload.text().contains("\"$");
-        return signifies ? Map.of(LITERAL, frame) : frame;
+        boolean needsQuoting = payload.isJson() && payload.text().contains("\"$");
+        return needsQuoting ? Map.of(LITERAL, frame) : frame;
     }
 }

@@ -24,9 +24,9 @@ public final class ConditionForm {
     private ConditionForm() {}
 
     /**
-     * The JSON of some conditions, at least one.
+     * Writes one or more conditions as JSON.
      *
-     * @param value makes the JSON of an operand
+     * @param value converts an operand to JSON
      */
     static Object of(List<Condition> conditions, Function<@Nullable Object, Object> value) {
         List<Map<String, @Nullable Object>> objects =
@@ -45,10 +45,10 @@ public final class ConditionForm {
     }
 
     /**
-     * The conditions of some JSON; none if it is null.
+     * Reads conditions from JSON; null means no conditions.
      *
-     * @param place the field that holds the JSON, for errors
-     * @throws MpregRequestException if there is anything in it that is no part of a condition
+     * @param place the name of the JSON field, for error messages
+     * @throws MpregRequestException if the JSON contains anything other than conditions
      */
     public static List<Condition> read(String place, @Nullable Object json) {
         if (json == null) {

@@ -10,14 +10,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of the levels of one request as JSON objects, level by level.
+ * The JSON form of one request's intermediate results, level by level.
  *
- * <p>They stand beside the outcomes of the commands, which have every value, and are therefore
- * bounded: {@code results} of all levels hold 1 MiB together, and {@code accumulated} as much. The
- * names of results that are left out stand in {@code omitted}; a level without {@code accumulated}
- * says {@code truncated}.
+ * <p>The command outcomes already contain every value, so this form is limited: 1 MiB for {@code
+ * results} of all levels together, and 1 MiB for {@code accumulated}. {@code omitted} lists the
+ * results that were left out, and {@code truncated} marks a level without {@code accumulated}.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p>Not thread-safe.
  */
 public final class LevelForm {
 
@@ -27,7 +26,7 @@ public final class LevelForm {
     private long results = MAX_BYTES;
     private long accumulated = MAX_BYTES;
 
-    /** The object of the next level. */
+    /** Writes the next level. */
     public Map<String, @Nullable Object> of(LevelResult level) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("level", level.level());
@@ -68,7 +67,7 @@ public final class LevelForm {
         for (Map.Entry<String, Value> entry : values.entrySet()) {
             left -= size(entry.getKey(), entry.getValue());
             if (left < 0) {
-                // The next levels have still more.
+                // Later levels accumulate even more, so they cannot fit either.
                 accumulated = 0;
                 return false;
             }

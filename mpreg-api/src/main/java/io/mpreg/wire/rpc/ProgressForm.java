@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far commands are and how functions do, as JSON objects: what {@code rpc.monitor}, {@code
- * rpc.active} and {@code rpc.analytics} answer.
+ * The JSON form of command progress and function statistics, used in the replies to {@code
+ * rpc.monitor}, {@code rpc.active} and {@code rpc.analytics}.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -18,7 +18,7 @@ public final class ProgressForm {
 
     private ProgressForm() {}
 
-    /** The object of a command. */
+    /** Writes the progress of a command. */
     public static Map<String, @Nullable Object> of(CommandProgress progress) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("commandId", progress.commandId());
@@ -33,7 +33,7 @@ public final class ProgressForm {
         return object;
     }
 
-    /** The command of an object. */
+    /** Reads the progress of a command. */
     public static CommandProgress progress(Fields object) {
         return new CommandProgress(
                 object.text("requestId"),
@@ -46,7 +46,7 @@ public final class ProgressForm {
                 object.number("runningMs"));
     }
 
-    /** The object of a function. */
+    /** Writes the statistics of a function. */
     public static Map<String, @Nullable Object> of(FunctionReport report) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("function", report.function());
@@ -61,7 +61,7 @@ public final class ProgressForm {
         return object;
     }
 
-    /** The function of an object. */
+    /** Reads the statistics of a function. */
     public static FunctionReport report(Fields object) {
         return new FunctionReport(
                 object.text("function"),

@@ -22,24 +22,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request as a JSON object, the fields of {@code rpc.call}.
+ * The JSON form of a request: the fields of {@code rpc.call}.
  *
- * <p><b>Threads.</b> As safe as its codec.
+ * <p><b>Threads.</b> Thread-safe if its codec is.
  */
 public final class RequestForm {
 
     private final ValueCodec codec;
     private final ArgumentForm arguments;
 
-    /**
-     * @param codec encodes the arguments
-     */
+    /** Creates a form that encodes arguments with the given codec. */
     public RequestForm(ValueCodec codec) {
         this.codec = codec;
         this.arguments = new ArgumentForm(codec);
     }
 
-    /** The object of a request; what has its default is left out. */
+    /** Writes a request, omitting fields that have their default value. */
     public Map<String, @Nullable Object> of(RpcRequest request) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("commands", commands(request.commands()));
@@ -61,8 +59,8 @@ public final class RequestForm {
     }
 
     /**
-     * The compact form of a request, which one has that consists of one command without references,
-     * and says nothing but how long it may take and what it belongs to.
+     * Returns the compact form of a request. It exists for a single command without references
+     * whose only options are the request's timeout and correlation id.
      */
     public Optional<CallForm.Call> compact(RpcRequest request) {
         boolean plain =
@@ -106,7 +104,7 @@ public final class RequestForm {
         }
     }
 
-    /** The objects of commands. */
+    /** Writes a list of commands. */
     public List<Map<String, @Nullable Object>> commands(List<Command> commands) {
         return commands.stream().map(this::command).toList();
     }
@@ -171,7 +169,7 @@ public final class RequestForm {
         return value == null ? null : Payloads.toFrame(codec.encode(value));
     }
 
-    /** The request of an object as {@link #of} makes it; its arguments are JSON trees. */
+    /** Reads a request written by {@link #of}; the arguments become JSON trees. */
     public static RpcRequest request(Fields object) {
         return new RpcRequest(
                 object.objects("commands").stream().map(RequestForm::command).toList(),

@@ -17,23 +17,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A result as a JSON object, the fields of the answer to {@code rpc.call}. A value that is not
- * among {@code results}, because others depend on its command, stands in the command's outcome.
+ * The JSON form of a result: the fields of the reply to {@code rpc.call}. The value of a command
+ * with dependants is in its outcome instead of {@code results}.
  *
- * <p><b>Threads.</b> As safe as its codec.
+ * <p><b>Threads.</b> Thread-safe if its codec is.
  */
 public final class ResultForm {
 
     private final ValueCodec codec;
 
-    /**
-     * @param codec reads the values of results that are read
-     */
+    /** Creates a form whose results decode their values with the given codec. */
     public ResultForm(ValueCodec codec) {
         this.codec = codec;
     }
 
-    /** The object of a result. */
+    /** Writes a result. */
     public static Map<String, @Nullable Object> of(RpcResult result) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("requestId", result.requestId());
@@ -96,7 +94,7 @@ public final class ResultForm {
         return object;
     }
 
-    /** The result of an object. */
+    /** Reads a result. */
     public RpcResult result(Fields object) {
         Map<String, Value> results = values(object.object("results"));
         Map<String, CommandOutcome> outcomes = new LinkedHashMap<>();
@@ -142,7 +140,9 @@ public final class ResultForm {
                 object.number("waitedMs"));
     }
 
-    /* What a level leaves out stands in the outcomes, and what it accumulates in those before. */
+    /*
+     * Restores omitted results from the outcomes, and accumulated results from earlier levels.
+     */
     private List<LevelResult> levels(List<Fields> objects, Map<String, CommandOutcome> outcomes) {
         List<LevelResult> levels = new ArrayList<>(objects.size());
         for (Fields object : objects) {

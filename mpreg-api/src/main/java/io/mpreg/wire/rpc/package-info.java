@@ -1,6 +1,6 @@
 /**
- * RPC requests and results as JSON objects: in frames of the client protocol, and wherever else
- * they are kept. Shared by client and server; not for applications.
+ * The JSON forms of RPC requests and results, in frames and in storage. The client and the node
+ * share them; they are not for applications. Start at {@link io.mpreg.wire.rpc.RequestForm}.
  */
 @NullMarked
 package io.mpreg.wire.rpc;

@@ -37,13 +37,13 @@ final class BuiltIns {
     }
 
     void register(ClientFunctions registry) {
-        add(registry, "echo", "Gives its argument back.", this::echo);
-        add(registry, "echos", "Gives all its arguments back as a list.", this::echos);
-        add(registry, "sleep", "Waits so many milliseconds and returns them.", this::sleep);
-        add(registry, "fail", "Fails with the message that it is given.", this::fail);
-        add(registry, "node", "Tells which node runs it.", this::node);
+        add(registry, "echo", "Returns its argument.", this::echo);
+        add(registry, "echos", "Returns its arguments as a list.", this::echos);
+        add(registry, "sleep", "Waits for a number of milliseconds and returns it.", this::sleep);
+        add(registry, "fail", "Fails with the given message.", this::fail);
+        add(registry, "node", "Returns the node that runs it.", this::node);
         add(registry, "add", "Adds numbers.", this::sum);
-        add(registry, "merge", "Gives its named arguments back as an object.", this::merge);
+        add(registry, "merge", "Returns its named arguments as an object.", this::merge);
     }
 
     private static void add(
@@ -112,7 +112,7 @@ final class BuiltIns {
     private static BigDecimal sum(String place, @Nullable Object value) {
         if (value instanceof Number number) {
             BigDecimal decimal = new BigDecimal(number.toString());
-            // A short text such as 1e999999999 would become a sum of as many digits.
+            // A short literal such as 1e999999999 would produce a sum with a billion digits.
             if (Math.abs((long) decimal.scale()) > MAX_DIGITS) {
                 throw MpregRequestException.field(
                         place, "mpreg.add takes numbers of at most " + MAX_DIGITS + " digits");

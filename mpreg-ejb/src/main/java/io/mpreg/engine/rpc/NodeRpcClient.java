@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** RPC as one client of the node sees it. */
+/** The RPC operations of one client of the node. */
 final class NodeRpcClient implements RpcClient {
 
     private static final String SINGLE = "call";

@@ -28,14 +28,14 @@ import java.util.Random;
 import java.util.function.Function;
 
 /**
- * RPC of one node: functions, and requests that run graphs of calls of them.
+ * The RPC system of one node: registered functions and the requests that call them.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Functions run on the executor of the
- * client that registered them and nowhere else; that of a client whose functions may take long must
- * not run them on the thread that hands them over.
+ * <p><b>Threads.</b> Thread-safe. A function runs only on the executor of the client that
+ * registered it. If the function can be slow, that executor must not run tasks on the submitting
+ * thread.
  *
  * <p><b>Failure.</b> After {@link #close} every operation fails with {@link
- * io.mpreg.api.ErrorCode#UNAVAILABLE}; requests that were open end as cancelled.
+ * io.mpreg.api.ErrorCode#UNAVAILABLE}, and open requests end as cancelled.
  */
 public final class RpcEngine implements AutoCloseable {
 
@@ -60,9 +60,7 @@ public final class RpcEngine implements AutoCloseable {
         this(settings, node, platform, ulids, router, monitor, MemoryBudget.unlimited());
     }
 
-    /**
-     * @param memory what requests and results are booked on that are kept on the heap
-     */
+    /** Creates an engine whose requests and results count against a memory budget. */
     public RpcEngine(
             RpcSettings settings,
             NodeInfo node,
@@ -101,7 +99,7 @@ public final class RpcEngine implements AutoCloseable {
         new BuiltIns(host).register(new ClientFunctions(host, requests, providers, topics, own));
     }
 
-    /** RPC on behalf of one client; what it registers counts as one provider's. */
+    /** Creates the RPC operations of one client, which owns the functions it registers. */
     public RpcClient client(ClientContext context) {
         return new NodeRpcClient(
                 requests,
@@ -112,22 +110,23 @@ public final class RpcEngine implements AutoCloseable {
     }
 
     /**
-     * Lets the topics of functions call them. To be called once, before there are clients and kept
-     * requests.
+     * Connects topic triggers to pub/sub. Call it once, before creating clients and before {@link
+     * #keepRequestsIn}.
      *
-     * @param clients the node's pub/sub for a client of it
-     * @param enabled whether topics call functions; otherwise explanations say that they do not
+     * @param clients creates a pub/sub client for a context
+     * @param enabled whether publications call functions; if not, route explanations give the
+     *     reason
      */
     public void callFrom(Function<ClientContext, TopicClient> clients, boolean enabled) {
         topics.from(clients, enabled);
     }
 
     /**
-     * Keeps requests that are to outlive the node in queues, from now on, and takes up those that
-     * an earlier run of the node left. To be called once, before there are clients.
+     * Enables durable requests and resumes any that were stored before a restart. Call it once,
+     * before creating clients.
      *
-     * @param queues the node's queues for a client of them
-     * @param visitor reads what is in a queue
+     * @param queues creates a queue client for a context
+     * @param visitor reads the messages of a queue
      */
     public void keepRequestsIn(Function<ClientContext, QueueClient> queues, QueueVisitor visitor) {
         durable =
@@ -135,12 +134,12 @@ public final class RpcEngine implements AutoCloseable {
                         .open();
     }
 
-    /** Publishes the end of every command from now on, also of requests without progress. */
+    /** Publishes the end of every command from now on, even if its request has progress off. */
     public void publishCommandEnds() {
         waits.publishCommandEnds();
     }
 
-    /** Says where results of cacheable functions are kept; nowhere until then. */
+    /** Sets the cache for results of cacheable functions. Without one, no result is cached. */
     public void keepResultsIn(ResultCache cache) {
         resultCache = cache;
     }

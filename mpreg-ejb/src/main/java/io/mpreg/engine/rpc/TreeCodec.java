@@ -11,7 +11,7 @@ import java.lang.reflect.Type;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values as JSON trees, for the functions of the node itself. */
+/** The codec of the node's own functions, whose values are JSON trees. */
 final class TreeCodec implements ValueCodec {
 
     @Override

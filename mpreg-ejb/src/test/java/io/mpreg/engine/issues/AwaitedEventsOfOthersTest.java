@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A command that waited for an event of a queue read the messages of other users. */
+/** A command that waits for a queue event must not see other users' messages. */
 class AwaitedEventsOfOthersTest {
 
     private final SessionNode node = new SessionNode();
@@ -30,7 +30,7 @@ class AwaitedEventsOfOthersTest {
     }
 
     @Test
-    void haveDataOnlyForThoseWhoMayLookAndWhoSentThem() {
+    void onlyViewersAndTheSenderSeeThePayload() {
         WireClient ann = node.connect("ann");
         WireClient eve = node.connect("eve", "mpreg-viewer");
         bob.ok("queue.create", "queue", "q");

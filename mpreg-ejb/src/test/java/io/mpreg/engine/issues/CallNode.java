@@ -50,9 +50,7 @@ final class CallNode {
     final TopicClient topics;
     final QueueClient queues;
 
-    /**
-     * @param topicRpc whether topics call functions
-     */
+    /** Starts a node; {@code topicRpc} enables topic triggers. */
     CallNode(QueueStore store, boolean topicRpc) {
         exchange = new Exchange(PubSubSettings.defaults(), NODE, platform, ulids, router, monitor);
         queueing =
@@ -99,7 +97,7 @@ final class CallNode {
         settle();
     }
 
-    /** Collects what is published on some topics: the payload and the correlation id. */
+    /** Collects the payload and correlation id of each matching publication. */
     List<String> heard(String pattern) {
         List<String> heard = new ArrayList<>();
         topics.<Payload>subscribe(

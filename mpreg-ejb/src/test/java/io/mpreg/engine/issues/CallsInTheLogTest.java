@@ -13,7 +13,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
-/** The id of a request with a line break began a new line of the log. */
+/** A line break in a request id must not start a new log line. */
 class CallsInTheLogTest {
 
     private static final class Lines extends Handler {
@@ -33,18 +33,18 @@ class CallsInTheLogTest {
     }
 
     @Test
-    void theFailureOfAFunctionStandsOnOneLineWhateverItsCallerChose() {
+    void aFailureIsLoggedOnOneLine() {
         Lines lines = new Lines();
         Logger log = Logger.getLogger("io.mpreg.engine.rpc");
         log.addHandler(lines);
         try {
-            RpcFixture bench = new RpcFixture(1);
-            bench.client.register(
+            RpcFixture fixture = new RpcFixture(1);
+            fixture.client.register(
                     FunctionSpec.named("f"),
                     call -> {
                         throw new IllegalStateException("no\n" + call.arg(0, String.class));
                     });
-            bench.run(RpcRequest.of(Command.of("a", "f", "[ERROR] x")).requestId("r\n[ERROR] y"));
+            fixture.run(RpcRequest.of(Command.of("a", "f", "[ERROR] x")).requestId("r\n[ERROR] y"));
         } finally {
             log.removeHandler(lines);
         }

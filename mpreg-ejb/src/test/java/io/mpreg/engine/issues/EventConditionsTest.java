@@ -24,10 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/**
- * Conditions of awaited events counted with one strategy only, and only the first part of each; a
- * delay was lost when a condition was added to it.
- */
+/** All conditions of an awaited event apply with every strategy, and together with a delay. */
 class EventConditionsTest {
 
     private static final EventDependency ORDER =
@@ -61,7 +58,7 @@ class EventConditionsTest {
     }
 
     @Test
-    void everyStrategyHeedsTheCondition() {
+    void everyStrategyAppliesTheCondition() {
         Map<String, Object> paid = Map.of("field", "paid", "equals", true);
         for (Map<String, Object> strategy :
                 List.<Map<String, Object>>of(
@@ -109,7 +106,7 @@ class EventConditionsTest {
     }
 
     @Test
-    void whatIsNoPartOfAConditionIsRefusedByItsName() {
+    void invalidConditionsAreRefusedByFieldName() {
         refused("condition.equal", Map.of("field", "n", "greater", 4, "equal", 5));
         refused("condition", Map.of("field", "n"));
         refused("condition", "n");
@@ -141,21 +138,21 @@ class EventConditionsTest {
                                 .batch(1, Duration.ZERO))) {
             RpcRequest request =
                     RpcRequest.of(Command.of("a", "mpreg.echo", Ref.to("e")).after(event));
-            heeded(request);
+            assertApplied(request);
             byte[] stored = Json.write(new RequestForm(Codecs.plain()).of(request));
-            heeded(RequestForm.request(Fields.of(Json.parse(stored))));
+            assertApplied(RequestForm.request(Fields.of(Json.parse(stored))));
         }
     }
 
-    private static void heeded(RpcRequest request) {
-        RpcFixture bench = new RpcFixture(1);
-        CompletableFuture<RpcResult> result = bench.start(request);
-        bench.publish("orders.x", "{\"state\":\"OPEN\",\"n\":1}", Headers.NONE);
-        bench.publish("orders.x", "{\"state\":\"PAID\",\"n\":6}", Headers.NONE);
-        bench.publish("orders.x", "{\"state\":\"PAID\",\"n\":5}", Headers.NONE);
-        bench.advance(Duration.ofMillis(49));
+    private static void assertApplied(RpcRequest request) {
+        RpcFixture fixture = new RpcFixture(1);
+        CompletableFuture<RpcResult> result = fixture.start(request);
+        fixture.publish("orders.x", "{\"state\":\"OPEN\",\"n\":1}", Headers.NONE);
+        fixture.publish("orders.x", "{\"state\":\"PAID\",\"n\":6}", Headers.NONE);
+        fixture.publish("orders.x", "{\"state\":\"PAID\",\"n\":5}", Headers.NONE);
+        fixture.advance(Duration.ofMillis(49));
         assertThat(result).isNotDone();
-        bench.advance(Duration.ofMillis(1));
+        fixture.advance(Duration.ofMillis(1));
         assertThat(result.join().result("a").toString()).contains("\"n\":5");
     }
 }

@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** An argument could refer to a command, and to an event only under a name given elsewhere. */
+/** An argument can refer to an event directly, without a named dependency. */
 class EventsInArgumentsTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
 
     @Test
     void aCommandWaitsForTheEventThatItsArgumentRefersTo() {
@@ -39,18 +39,18 @@ class EventsInArgumentsTest {
                         Command.of("event-0", "mpreg.echo", 1));
         byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
         for (RpcRequest one : List.of(request, RequestForm.request(Fields.of(Json.parse(sent))))) {
-            CompletableFuture<RpcResult> result = bench.start(one);
-            bench.publish("orders.42.paid", "{\"amount\":7,\"a.b\":[0,\"ann\"]}", Headers.NONE);
-            bench.publish("orders.42.paid", "{\"amount\":8,\"a.b\":[]}", Headers.NONE);
+            CompletableFuture<RpcResult> result = fixture.start(one);
+            fixture.publish("orders.42.paid", "{\"amount\":7,\"a.b\":[0,\"ann\"]}", Headers.NONE);
+            fixture.publish("orders.42.paid", "{\"amount\":8,\"a.b\":[]}", Headers.NONE);
             assertThat(result).isNotDone();
-            bench.publish("mpreg.queue.ship.completed", "{\"payload\":\"box\"}", Headers.NONE);
+            fixture.publish("mpreg.queue.ship.completed", "{\"payload\":\"box\"}", Headers.NONE);
             assertThat(result.join().result("a")).hasToString("[7,[{\"who\":\"ann\"}],\"box\"]");
-            assertThat(RpcProbe.awaitedEvents(bench.engine)).isZero();
+            assertThat(RpcProbe.awaitedEvents(fixture.engine)).isZero();
         }
     }
 
     @Test
-    void theProtocolKnowsTheSame() {
+    void eventReferencesWorkOverTheWire() {
         SessionNode node = new SessionNode();
         WireClient client = node.connect();
         Map<String, Object> event = Map.of("$event", "orders.#", "field", "amount");
@@ -75,6 +75,6 @@ class EventsInArgumentsTest {
         RpcRequest request = RpcRequest.of(Command.of("a", "mpreg.echo", map));
         byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
         RpcRequest read = RequestForm.request(Fields.of(Json.parse(sent)));
-        assertThat(Json.parse(bench.run(read).result("a").payload().bytes())).isEqualTo(map);
+        assertThat(Json.parse(fixture.run(read).result("a").payload().bytes())).isEqualTo(map);
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Every level of a request repeated the results of all levels before it. */
+/** Intermediate results must not grow quadratically with the number of levels. */
 class IntermediateResultsTest {
 
     private static RpcResult chain(int length, Object first) {
@@ -53,7 +53,9 @@ class IntermediateResultsTest {
         same(result, reply);
     }
 
-    /* The Java client has everything, whatever the reply left out. */
+    /*
+     * Checks that the Java client restores the values that the reply omitted.
+     */
     private static void same(RpcResult result, byte[] reply) {
         RpcResult read = new ResultForm(Codecs.plain()).result(Fields.of(Json.parse(reply)));
         assertThat(read.intermediate()).hasSameSizeAs(result.intermediate());

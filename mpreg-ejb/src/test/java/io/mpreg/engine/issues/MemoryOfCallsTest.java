@@ -34,7 +34,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Arguments and results of calls were kept on the heap without a bound for the node. */
+/** Arguments and results of calls count against the node's memory budget. */
 class MemoryOfCallsTest {
 
     private static final NodeInfo NODE = new NodeInfo("n", "c", "test");
@@ -116,7 +116,7 @@ class MemoryOfCallsTest {
     }
 
     @Test
-    void keptResultsGiveTheirMemoryBackAndAreFoundAllTheSame() {
+    void storedResultsAreFoundAfterEviction() {
         for (int i = 0; i < 2; i++) {
             client.submitAsync(
                     RpcRequest.of(Command.of("a", "mpreg.echo", LARGE)).requestId("r" + i));

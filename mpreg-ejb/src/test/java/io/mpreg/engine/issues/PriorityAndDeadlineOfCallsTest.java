@@ -19,16 +19,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Calls had neither: the fields were ignored. */
+/** The priority and deadline of a request take effect. */
 class PriorityAndDeadlineOfCallsTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
 
     @Test
     void theMostUrgentCallThatWaitsGoesFirst() {
         List<String> order = new ArrayList<>();
         List<CompletableFuture<Object>> ends = new ArrayList<>();
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("one").concurrency(1),
                 call -> {
                     order.add(call.arg(0, String.class));
@@ -36,34 +36,34 @@ class PriorityAndDeadlineOfCallsTest {
                     ends.add(end);
                     return end;
                 });
-        bench.start(RpcRequest.of(Command.of("a", "one", "first")));
+        fixture.start(RpcRequest.of(Command.of("a", "one", "first")));
         for (Priority priority :
                 List.of(Priority.BULK, Priority.NORMAL, Priority.CRITICAL, Priority.NORMAL)) {
             RpcRequest request = RpcRequest.of(Command.of("a", "one", priority.name()));
-            // One of the two kinds of requests that there are, by turns.
-            bench.start(request.priority(priority).summary(order.size() % 2 == 0));
+            // A summary makes the request a graph, so both kinds of request are covered.
+            fixture.start(request.priority(priority).summary(priority != Priority.NORMAL));
         }
         for (int i = 0; i < 5; i++) {
             ends.get(i).complete(1);
-            bench.advance(Duration.ZERO);
+            fixture.advance(Duration.ZERO);
         }
         assertThat(order).containsExactly("first", "CRITICAL", "NORMAL", "NORMAL", "BULK");
     }
 
     @Test
     void aCallEndsAtItsDeadline() {
-        bench.client.register(FunctionSpec.named("slow"), call -> new CompletableFuture<>());
-        Instant deadline = Instant.ofEpochMilli(bench.time.millis()).plusSeconds(2);
+        fixture.client.register(FunctionSpec.named("slow"), call -> new CompletableFuture<>());
+        Instant deadline = Instant.ofEpochMilli(fixture.time.millis()).plusSeconds(2);
         CompletableFuture<RpcResult> result =
-                bench.start(RpcRequest.of(Command.of("a", "slow")).deadline(deadline));
-        bench.advance(Duration.ofMillis(1_999));
+                fixture.start(RpcRequest.of(Command.of("a", "slow")).deadline(deadline));
+        fixture.advance(Duration.ofMillis(1_999));
         assertThat(result).isNotDone();
-        bench.advance(Duration.ofMillis(1));
+        fixture.advance(Duration.ofMillis(1));
         assertThat(result.join().outcomes().get("a").status()).isEqualTo(CommandStatus.TIMED_OUT);
     }
 
     @Test
-    void theProtocolKnowsBoth() {
+    void priorityAndDeadlineWorkOverTheWire() {
         SessionNode node = new SessionNode();
         WireClient client = node.connect();
         List<Map<String, Object>> commands = List.of(Map.of("name", "a", "function", "mpreg.node"));

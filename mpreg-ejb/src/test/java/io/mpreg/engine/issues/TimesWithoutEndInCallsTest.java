@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** "For ever" is a time that people ask for. */
+/** Practically infinite durations must not overflow. */
 class TimesWithoutEndInCallsTest {
 
     private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
@@ -37,46 +37,46 @@ class TimesWithoutEndInCallsTest {
     @ValueSource(booleans = {true, false})
     void aCallMayTakeForEver(boolean single) {
         for (Duration time : new Duration[] {FOREVER, Duration.ofMillis(Long.MAX_VALUE)}) {
-            RpcFixture bench = new RpcFixture(1);
+            RpcFixture fixture = new RpcFixture(1);
             CompletableFuture<Object> value = new CompletableFuture<>();
-            bench.client.register(
+            fixture.client.register(
                     FunctionSpec.named("slow").cacheable(time),
                     call -> {
                         assertThat(call.timeLeft()).isGreaterThan(Duration.ofDays(300));
                         return value;
                     });
             CompletableFuture<RpcResult> result =
-                    bench.start(
+                    fixture.start(
                             RpcRequest.of(Command.of("a", "slow").timeout(time))
                                     .timeout(time)
                                     .cacheable(!single)
                                     .summary(!single));
-            bench.advance(Duration.ofDays(1));
+            fixture.advance(Duration.ofDays(1));
             assertThat(result).isNotDone();
             value.complete("done");
-            bench.advance(Duration.ZERO);
+            fixture.advance(Duration.ZERO);
             assertThat(result.join().result("a")).hasToString("\"done\"");
         }
     }
 
     @Test
     void anEventMayBeWaitedForForEver() {
-        RpcFixture bench = new RpcFixture(1);
+        RpcFixture fixture = new RpcFixture(1);
         EventDependency event =
                 EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*")
                         .timeout(FOREVER)
                         .batch(1, FOREVER);
         CompletableFuture<RpcResult> result =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(Command.of("a", "mpreg.echo", Ref.to("e")).after(event))
                                 .timeout(FOREVER));
-        bench.advance(Duration.ofDays(1));
-        bench.publish("orders.x", "1", Headers.NONE);
+        fixture.advance(Duration.ofDays(1));
+        fixture.publish("orders.x", "1", Headers.NONE);
         assertThat(result.join().result("a")).hasToString("[1]");
     }
 
     @Test
-    void ratesMayNeverBeTaken() {
+    void theRateIntervalMayBeInfinite() {
         VirtualTime time = new VirtualTime();
         MonitorSettings preset = MonitorSettings.defaults();
         NodeMonitor monitor =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code mpreg.router.topic-rpc} switched nothing: no topic could call a function. */
+/** Publications call functions, unless {@code mpreg.router.topic-rpc} is off. */
 class TopicsThatCallTest {
 
     private static final FunctionSpec TAXES =
@@ -67,7 +67,7 @@ class TopicsThatCallTest {
     }
 
     @Test
-    void callsOfTheMomentWaitForTheProvider() {
+    void ordinaryCallsWaitForTheProvider() {
         List<CompletableFuture<Object>> ends = new ArrayList<>();
         node.rpc.register(
                 TAXES.concurrency(2),
@@ -100,7 +100,7 @@ class TopicsThatCallTest {
     }
 
     @Test
-    void aCallThatIsKeptAndItsPublicationSurviveTheNode() {
+    void aDurableCallAndItsPublicationSurviveACrash() {
         SurvivingStore store = new SurvivingStore();
         CallNode before = new CallNode(store, true);
         before.rpc.register(TAXES, call -> new CompletableFuture<>());
@@ -147,7 +147,7 @@ class TopicsThatCallTest {
     }
 
     @Test
-    void whatCannotWorkIsRefusedByItsName() {
+    void invalidTriggersAreRefusedByFieldName() {
         refused("topics", FunctionSpec.named("f").topics("orders..placed"));
         refused("publishTo", FunctionSpec.named("f").publishTo("a"));
         refused("publishTo", FunctionSpec.named("f").topics("a.#").publishTo("a.b"));

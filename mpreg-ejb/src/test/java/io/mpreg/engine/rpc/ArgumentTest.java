@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class ArgumentTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
 
     private static RawJson json(String text) {
         return new RawJson(text.getBytes(StandardCharsets.UTF_8));
@@ -39,7 +39,7 @@ class ArgumentTest {
 
     private String seen(@Nullable Object argument) {
         RpcResult result =
-                bench.run(
+                fixture.run(
                         Command.of("a", "mpreg.echo", Map.of("x", List.of(1, "two", 3.5))),
                         Command.of("odd", "mpreg.echo", json("{\"a.b\":{\"[\\\"\":7},\"\":8}")),
                         Command.of("b", "mpreg.echo", argument));
@@ -75,10 +75,10 @@ class ArgumentTest {
     }
 
     @Test
-    void aValueThatIsHandedOnIsNoReferenceWhateverItsTextIs() {
+    void aForwardedValueIsNeverAReference() {
         String text = "{\"$ref\":\"nobody\"}";
         Value handedOn =
-                bench.run(Command.of("a", "mpreg.echo", Map.of("$lit", Map.of("$ref", "nobody"))))
+                fixture.run(Command.of("a", "mpreg.echo", Map.of("$lit", Map.of("$ref", "nobody"))))
                         .result("a");
         assertThat(handedOn).hasToString(text);
         assertThat(seen(handedOn)).isEqualTo(text);
@@ -99,7 +99,7 @@ class ArgumentTest {
     @Test
     void bytesOfOtherTypes() {
         List<Payload> got = new ArrayList<>();
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("f"),
                 call -> {
                     got.add(call.args().get(0).payload());
@@ -108,7 +108,7 @@ class ArgumentTest {
         Payload text = new Payload("text/plain", new byte[] {65});
         String form = "{\"$bytes\":\"QQ==\",\"contentType\":\"text/plain\"}";
         RpcResult result =
-                bench.run(
+                fixture.run(
                         Command.of("a", "f", text),
                         Command.of("b", "f", json(form)),
                         Command.of("c", "f", Ref.to("a")),
@@ -124,10 +124,11 @@ class ArgumentTest {
 
     @Test
     void referencesCannotBringInMoreThanAPayloadMayHave() {
-        bench.client.register(FunctionSpec.named("big"), call -> "x".repeat(1 << 19));
-        bench.client.register(FunctionSpec.named("box"), call -> Map.of("v", "x".repeat(1 << 19)));
+        fixture.client.register(FunctionSpec.named("big"), call -> "x".repeat(1 << 19));
+        fixture.client.register(
+                FunctionSpec.named("box"), call -> Map.of("v", "x".repeat(1 << 19)));
         RpcResult result =
-                bench.run(
+                fixture.run(
                         Command.of("a", "big"),
                         Command.of("b", "box"),
                         Command.of("one", "mpreg.echo", List.of(Ref.to("a"))),
@@ -143,7 +144,7 @@ class ArgumentTest {
         }
     }
 
-    /** What only an application's codec knows. */
+    /** A type that only the application's codec can encode. */
     private record Order(int id, Object customer) {}
 
     private static final class OrderCodec implements ValueCodec {
@@ -178,12 +179,12 @@ class ArgumentTest {
     @Test
     void theCallersCodecEncodesAndTheFunctionsDecodes() {
         RpcClient orders =
-                bench.engine.client(
+                fixture.engine.client(
                         new ClientContext(
                                 Caller.local("orders"),
                                 new OrderCodec(),
                                 new Gate(GateSettings.defaults()),
-                                bench.scheduler));
+                                fixture.scheduler));
         orders.register(
                 FunctionSpec.named("orders.next"),
                 call -> {
@@ -200,7 +201,7 @@ class ArgumentTest {
                                                 "orders.next",
                                                 Map.of("id", 1, "customer", new Order(9, "x")))))
                         .toCompletableFuture();
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(result.join().result("o").as(Order.class)).isEqualTo(new Order(8, "Ann"));
         assertThat(result.join().result("p"))
                 .hasToString("{\"id\":2,\"customer\":{\"id\":9,\"customer\":\"x\"}}");

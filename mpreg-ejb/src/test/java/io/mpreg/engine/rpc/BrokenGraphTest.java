@@ -23,23 +23,23 @@ import org.junit.jupiter.api.Test;
 
 class BrokenGraphTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
 
     @AfterEach
     void nothingRan() {
-        bench.scheduler.drain();
-        assertThat(bench.events).isEmpty();
-        assertThat(RpcProbe.openRequests(bench.engine)).isZero();
-        assertThat(bench.time.pending()).isZero();
+        fixture.scheduler.drain();
+        assertThat(fixture.events).isEmpty();
+        assertThat(RpcProbe.openRequests(fixture.engine)).isZero();
+        assertThat(fixture.time.pending()).isZero();
     }
 
     private MpregException refused(RpcRequest request) {
         MpregException thrown =
-                catchThrowableOfType(MpregException.class, () -> bench.client.execute(request));
+                catchThrowableOfType(MpregException.class, () -> fixture.client.execute(request));
         CompletionException later =
                 catchThrowableOfType(
                         CompletionException.class,
-                        () -> bench.client.executeAsync(request).toCompletableFuture().join());
+                        () -> fixture.client.executeAsync(request).toCompletableFuture().join());
         assertThat(later.getCause()).hasMessage(thrown.getMessage());
         return thrown;
     }
@@ -53,7 +53,8 @@ class BrokenGraphTest {
                 .containsEntry("path", path);
         MpregException explained =
                 catchThrowableOfType(
-                        MpregException.class, () -> bench.client.explain(RpcRequest.of(commands)));
+                        MpregException.class,
+                        () -> fixture.client.explain(RpcRequest.of(commands)));
         assertThat(explained.code()).isEqualTo(ErrorCode.BAD_GRAPH);
     }
 
@@ -108,7 +109,7 @@ class BrokenGraphTest {
     }
 
     @Test
-    void eventsWithoutSense() {
+    void invalidEvents() {
         Command c = Command.of("a", "f");
         EventDependency e = EventDependency.on("e", EventDependency.Type.PUBSUB_MESSAGE, "x.y");
         broken("a", "after[1]", c.after(e).after(e));
@@ -151,7 +152,7 @@ class BrokenGraphTest {
         RpcRequest request = RpcRequest.of(Command.of("a", "mpreg.echo", 1));
         assertThat(refused(request.delivery(Guarantee.AT_LEAST_ONCE)).code())
                 .isEqualTo(ErrorCode.UNAVAILABLE);
-        assertThatThrownBy(() -> bench.client.submit(request)).hasMessageContaining("no queues");
+        assertThatThrownBy(() -> fixture.client.submit(request)).hasMessageContaining("no queues");
     }
 
     @Test

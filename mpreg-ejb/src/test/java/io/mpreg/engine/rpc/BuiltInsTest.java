@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 
 class BuiltInsTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
 
     private String value(Command command) {
-        return bench.run(command).result(command.name()).toString();
+        return fixture.run(command).result(command.name()).toString();
     }
 
     @Test
@@ -44,7 +44,7 @@ class BuiltInsTest {
         assertThat(value(Command.of("a", "mpreg.add"))).isEqualTo("0");
         for (String huge : List.of("1e999999999", "1e-999999999", "[1,-1e500]")) {
             assertThat(
-                            bench.run(Command.of("a", "mpreg.add", Payload.json(huge), 1))
+                            fixture.run(Command.of("a", "mpreg.add", Payload.json(huge), 1))
                                     .outcomes()
                                     .get("a")
                                     .error()
@@ -52,7 +52,7 @@ class BuiltInsTest {
                                     .message())
                     .contains("digits");
         }
-        CommandOutcome outcome = bench.run(Command.of("a", "mpreg.add", "1")).outcomes().get("a");
+        CommandOutcome outcome = fixture.run(Command.of("a", "mpreg.add", "1")).outcomes().get("a");
         assertThat(outcome.status()).isEqualTo(CommandStatus.FAILED);
         assertThat(outcome.error().orElseThrow().code()).isEqualTo("MPREG-1003");
     }
@@ -60,23 +60,23 @@ class BuiltInsTest {
     @Test
     void failWithTheMessage() {
         CommandOutcome outcome =
-                bench.run(Command.of("a", "mpreg.fail", "no luck")).outcomes().get("a");
+                fixture.run(Command.of("a", "mpreg.fail", "no luck")).outcomes().get("a");
         assertThat(outcome.error()).contains(new CommandOutcome.Error("MPREG-1003", "no luck"));
     }
 
     @Test
     void sleepHoldsNoThread() {
         CompletableFuture<RpcResult> result =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(
                                 Command.of("a", "mpreg.sleep", 250),
                                 Command.of("b", "mpreg.add", Ref.to("a"), 1)));
-        assertThat(bench.scheduler.pending()).isZero();
-        bench.advance(Duration.ofMillis(249));
+        assertThat(fixture.scheduler.pending()).isZero();
+        fixture.advance(Duration.ofMillis(249));
         assertThat(result).isNotDone();
-        bench.advance(Duration.ofMillis(1));
+        fixture.advance(Duration.ofMillis(1));
         assertThat(result.join().results().get("b")).hasToString("251");
         assertThat(result.join().outcomes().get("b").waitedMs()).isEqualTo(250);
-        assertThat(bench.time.pending()).isZero();
+        assertThat(fixture.time.pending()).isZero();
     }
 }

@@ -19,18 +19,18 @@ import org.junit.jupiter.api.Test;
 /** A command waits for changes in a real cache. */
 class CacheEventTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
     private final CacheEngine cache =
             new CacheEngine(
                     CacheSettings.defaults(),
                     RpcFixture.NODE,
-                    new Platform(bench.time, bench.time, bench.scheduler, Thread::new),
-                    bench.ulids,
-                    bench.router,
+                    new Platform(fixture.time, fixture.time, fixture.scheduler, Thread::new),
+                    fixture.ulids,
+                    fixture.router,
                     Monitor.OFF);
 
     private CompletableFuture<RpcResult> await(String pattern) {
-        return bench.start(
+        return fixture.start(
                 RpcRequest.of(
                         Command.of("a", "mpreg.echo", Ref.to("e"))
                                 .after(
@@ -39,26 +39,26 @@ class CacheEventTest {
     }
 
     @Test
-    void theNewValueOrNullWhenItWent() {
-        CacheClient people = cache.client(bench.context("app"), "people");
-        CacheClient dogs = cache.client(bench.context("app"), "dogs");
+    void yieldsTheNewValueOrNullAfterRemoval() {
+        CacheClient people = cache.client(fixture.context("app"), "people");
+        CacheClient dogs = cache.client(fixture.context("app"), "dogs");
         CompletableFuture<RpcResult> one = await("people.eu.17");
         CompletableFuture<RpcResult> any = await("*.eu.#");
         dogs.put("17", 1);
         people.put("18", 2);
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(one).isNotDone();
         assertThat(any).isNotDone();
         people.put("eu.17", Map.of("name", "Ann"));
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(one.join().result("a")).hasToString("{\"name\":\"Ann\"}");
         assertThat(any.join().result("a")).hasToString("{\"name\":\"Ann\"}");
         CompletableFuture<RpcResult> gone = await("people.eu.17");
         people.get("eu.17", Map.class);
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(gone).isNotDone();
         people.remove("eu.17");
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(gone.join().result("a")).hasToString("null");
     }
 }

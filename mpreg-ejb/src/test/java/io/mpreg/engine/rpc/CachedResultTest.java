@@ -20,25 +20,25 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Results of cacheable functions are given again, until they end or are invalidated. */
+/** Results of cacheable functions are reused until they expire or are invalidated. */
 class CachedResultTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
     private final CacheEngine cache =
             new CacheEngine(
                     CacheSettings.defaults(),
                     RpcFixture.NODE,
-                    new Platform(bench.time, bench.time, bench.scheduler, Thread::new),
-                    bench.ulids,
-                    bench.router,
+                    new Platform(fixture.time, fixture.time, fixture.scheduler, Thread::new),
+                    fixture.ulids,
+                    fixture.router,
                     Monitor.OFF);
-    private final CacheClient results = cache.client(bench.context("app"), Cacheability.REGION);
-    private final CacheClient prices = cache.client(bench.context("app"), "prices");
+    private final CacheClient results = cache.client(fixture.context("app"), Cacheability.REGION);
+    private final CacheClient prices = cache.client(fixture.context("app"), "prices");
     private long runs;
 
     @BeforeEach
     void register() {
-        bench.engine.keepResultsIn(new CachedResults(cache, bench.context("node")));
+        fixture.engine.keepResultsIn(new CachedResults(cache, fixture.context("node")));
         FunctionSpec spec =
                 FunctionSpec.named("total")
                         .cacheable(
@@ -46,8 +46,8 @@ class CachedResultTest {
                                         Duration.ofMinutes(1),
                                         Set.of("totals"),
                                         Set.of("prices:vat")));
-        bench.client.register(spec, this::total);
-        bench.client.register(FunctionSpec.named("other"), this::total);
+        fixture.client.register(spec, this::total);
+        fixture.client.register(FunctionSpec.named("other"), this::total);
     }
 
     private Object total(RpcContext context) {
@@ -56,12 +56,12 @@ class CachedResultTest {
 
     private Object call(String function, boolean content, Object... args) {
         RpcRequest request = RpcRequest.of(Command.of("a", function, args)).cacheable(content);
-        RpcResult result = bench.run(request);
+        RpcResult result = fixture.run(request);
         return result.result("a").as(Long.class);
     }
 
     @Test
-    void onlyForRequestsThatAreContentAndFunctionsThatSaySo() {
+    void requestAndFunctionMustBothAllowCaching() {
         assertThat(call("total", false, 1)).isEqualTo(1L);
         assertThat(call("total", true, 1)).isEqualTo(2L);
         assertThat(call("total", true, 1)).isEqualTo(2L);
@@ -72,9 +72,9 @@ class CachedResultTest {
     }
 
     @Test
-    void untilTheyEndOrAreInvalidated() {
+    void resultsExpireAndCanBeInvalidated() {
         assertThat(call("total", true)).isEqualTo(1L);
-        bench.advance(Duration.ofMinutes(2));
+        fixture.advance(Duration.ofMinutes(2));
         assertThat(call("total", true)).isEqualTo(2L);
         assertThat(results.invalidateTag("totals")).isEqualTo(1);
         assertThat(call("total", true)).isEqualTo(3L);
@@ -86,18 +86,20 @@ class CachedResultTest {
     }
 
     @Test
-    void whatWasInvalidatedWhileItWasComputedIsNotKept() {
+    void aResultInvalidatedInFlightIsNotCached() {
+        CompletableFuture<Object> value = new CompletableFuture<>();
+        fixture.client.register(
+                FunctionSpec.named("slow")
+                        .cacheable(
+                                new Cacheability(
+                                        Duration.ofMinutes(1), Set.of("totals"), Set.of())),
+                call -> ++runs == 1 ? value : runs);
         CompletableFuture<RpcResult> running =
-                bench.client
-                        .executeAsync(RpcRequest.of(Command.of("a", "total")).cacheable(true))
-                        .toCompletableFuture();
-        while (runs == 0) {
-            bench.scheduler.step();
-        }
+                fixture.start(RpcRequest.of(Command.of("a", "slow")).cacheable(true));
         results.invalidateTag("totals");
-        bench.scheduler.drain();
-
+        value.complete(1);
+        fixture.scheduler.drain();
         assertThat(running.join().result("a").as(Long.class)).isEqualTo(1L);
-        assertThat(call("total", true)).isEqualTo(2L);
+        assertThat(call("slow", true)).isEqualTo(2L);
     }
 }

@@ -35,7 +35,7 @@ class CancellationStressTest {
     private static final int REQUESTS = 4000;
 
     @Test
-    void cancelsTimeoutsAndEndsThatRaceLeaveEveryPlaceFree() throws Exception {
+    void racingCancellationsAndTimeoutsLeakNoSlots() throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(4);
         try (ThreadTimers timers = new ThreadTimers(Thread::new)) {
             Clock clock = Clock.system();

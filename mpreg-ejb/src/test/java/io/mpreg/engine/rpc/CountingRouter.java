@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A router that knows how many interests are filed and what was dispatched. */
+/** A router that counts registered interests and records dispatched messages. */
 final class CountingRouter implements Router {
 
     final AtomicInteger registered = new AtomicInteger();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class DurableRequestTest {
 
-    private final DurableRpcFixture world = DurableRpcFixture.simple(11);
+    private final DurableRpcFixture fixture = DurableRpcFixture.simple(11);
     private final List<String> ran = new ArrayList<>();
 
     private static RpcRequest request(String id) {
@@ -41,7 +41,7 @@ class DurableRequestTest {
     }
 
     private void provide() {
-        world.client.register(
+        fixture.client.register(
                 FunctionSpec.named("work"),
                 call -> {
                     ran.add(call.idempotencyKey());
@@ -50,17 +50,17 @@ class DurableRequestTest {
     }
 
     private String submit(RpcRequest request) {
-        CompletableFuture<String> id = world.client.submitAsync(request).toCompletableFuture();
-        world.drain();
+        CompletableFuture<String> id = fixture.client.submitAsync(request).toCompletableFuture();
+        fixture.drain();
         return id.join();
     }
 
     private CompletableFuture<RpcResult> execute(RpcRequest request) {
         CompletableFuture<RpcResult> result =
-                world.client
+                fixture.client
                         .executeAsync(request.delivery(Guarantee.AT_LEAST_ONCE))
                         .toCompletableFuture();
-        world.drain();
+        fixture.drain();
         return result;
     }
 
@@ -69,22 +69,22 @@ class DurableRequestTest {
         provide();
         assertThat(submit(request("r1"))).isEqualTo("r1");
         for (int i = 0; i < 3; i++) {
-            RpcResult result = world.client.result("r1").orElseThrow();
+            RpcResult result = fixture.client.result("r1").orElseThrow();
             assertThat(result.result("b")).hasToString("30");
             assertThat(result.result("a")).as("others depend on it").hasToString("3");
             assertThat(result.correlationId()).isEqualTo("trace-r1");
             assertThat(result.outcomes().get("b").status()).isEqualTo(CommandStatus.SUCCEEDED);
             if (i == 1) {
-                world.crash();
+                fixture.crash();
             } else {
-                world.restart();
+                fixture.restart();
             }
-            world.drain();
+            fixture.drain();
         }
         assertThat(ran).containsExactly("r1:b");
-        assertThat(world.client.result("r2")).isEmpty();
-        world.advance(Duration.ofDays(2));
-        assertThat(world.client.result("r1")).as("its time is over").isEmpty();
+        assertThat(fixture.client.result("r2")).isEmpty();
+        fixture.advance(Duration.ofDays(2));
+        assertThat(fixture.client.result("r1")).as("its time is over").isEmpty();
     }
 
     @Test
@@ -96,8 +96,8 @@ class DurableRequestTest {
                 .as("the same request does not run again")
                 .hasToString("30");
         assertThat(ran).hasSize(1);
-        assertThat(world.store.messages()).as("the result only").isEqualTo(1);
-        assertThat(world.time.pending()).isLessThanOrEqualTo(3);
+        assertThat(fixture.store.messages()).as("the result only").isEqualTo(1);
+        assertThat(fixture.time.pending()).isLessThanOrEqualTo(3);
     }
 
     @Test
@@ -105,17 +105,17 @@ class DurableRequestTest {
         provide();
         submit(request("r1"));
         RpcRequest other = RpcRequest.of(Command.of("a", "mpreg.add", 5)).requestId("r1");
-        assertThatThrownBy(() -> world.client.submit(other))
+        assertThatThrownBy(() -> fixture.client.submit(other))
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT));
     }
 
     @Test
-    void whatWasUnderWayRunsAgainAfterACrash() {
+    void aRequestInFlightRunsAgainAfterACrash() {
         CompletableFuture<Object> never = new CompletableFuture<>();
         List<String> begun = new ArrayList<>();
-        world.client.register(
+        fixture.client.register(
                 FunctionSpec.named("work"),
                 call -> {
                     begun.add(call.idempotencyKey());
@@ -123,43 +123,43 @@ class DurableRequestTest {
                 });
         submit(request("r1"));
         assertThat(begun).containsExactly("r1:b");
-        assertThat(world.client.result("r1")).isEmpty();
-        world.crash();
+        assertThat(fixture.client.result("r1")).isEmpty();
+        fixture.crash();
         provide();
-        world.drain();
+        fixture.drain();
         assertThat(ran).as("the same key again").containsExactly("r1:b");
-        assertThat(world.client.result("r1").orElseThrow().successRate()).isEqualTo(100);
+        assertThat(fixture.client.result("r1").orElseThrow().successRate()).isEqualTo(100);
     }
 
     @Test
     void anOrderlyStopIsNoCancellation() {
-        world.client.register(FunctionSpec.named("work"), call -> new CompletableFuture<>());
+        fixture.client.register(FunctionSpec.named("work"), call -> new CompletableFuture<>());
         CompletableFuture<RpcResult> waiting = execute(request("r1"));
-        world.restart();
+        fixture.restart();
         assertThat(waiting).isCompletedExceptionally();
         provide();
-        world.drain();
-        assertThat(world.client.result("r1").orElseThrow().successRate()).isEqualTo(100);
+        fixture.drain();
+        assertThat(fixture.client.result("r1").orElseThrow().successRate()).isEqualTo(100);
     }
 
     @Test
     void aFunctionThatIsNotThereYetIsWaitedFor() {
         CompletableFuture<RpcResult> result = execute(request("r1"));
-        world.advance(Duration.ofSeconds(10));
+        fixture.advance(Duration.ofSeconds(10));
         assertThat(result).isNotDone();
-        world.restart();
-        world.advance(Duration.ofSeconds(10));
-        assertThat(world.client.result("r1")).isEmpty();
+        fixture.restart();
+        fixture.advance(Duration.ofSeconds(10));
+        assertThat(fixture.client.result("r1")).isEmpty();
         provide();
-        world.advance(Duration.ofMinutes(1));
-        assertThat(world.client.result("r1").orElseThrow().result("b")).hasToString("30");
+        fixture.advance(Duration.ofMinutes(1));
+        assertThat(fixture.client.result("r1").orElseThrow().result("b")).hasToString("30");
         assertThat(ran).containsExactly("r1:b");
     }
 
     @Test
     void aCallerWaitsNoLongerThanItSaysButTheRequestGoesOn() {
         CompletableFuture<RpcResult> result = execute(request("r1").timeout(Duration.ofSeconds(5)));
-        world.advance(Duration.ofSeconds(8));
+        fixture.advance(Duration.ofSeconds(8));
         assertThatThrownBy(result::join)
                 .isInstanceOf(CompletionException.class)
                 .cause()
@@ -169,17 +169,17 @@ class DurableRequestTest {
                 .hasMessageContaining("r1")
                 .hasMessageContaining("'work'");
         provide();
-        world.advance(Duration.ofMinutes(1));
-        assertThat(world.client.result("r1")).isPresent();
+        fixture.advance(Duration.ofMinutes(1));
+        assertThat(fixture.client.result("r1")).isPresent();
     }
 
     @Test
-    void itEndsWhenItsLifeIsOver() {
+    void retriesEndWithTheLifetime() {
         submit(request("r1"));
         for (int minutes = 0; minutes < 25 * 60; minutes += 10) {
-            world.advance(Duration.ofMinutes(10));
+            fixture.advance(Duration.ofMinutes(10));
         }
-        RpcResult result = world.client.result("r1").orElseThrow();
+        RpcResult result = fixture.client.result("r1").orElseThrow();
         assertThat(result.outcomes().get("b").error().orElseThrow().code()).isEqualTo("MPREG-1001");
         assertThat(result.result("a")).hasToString("3");
     }
@@ -187,42 +187,42 @@ class DurableRequestTest {
     @Test
     void aFunctionThatFailsIsAResult() {
         submit(RpcRequest.of(Command.of("a", "mpreg.fail", "no")).requestId("r1"));
-        RpcResult result = world.client.result("r1").orElseThrow();
+        RpcResult result = fixture.client.result("r1").orElseThrow();
         assertThat(result.outcomes().get("a").error().orElseThrow().message()).isEqualTo("no");
     }
 
     @Test
-    void cancelledWhereverItIs() {
-        world.client.register(FunctionSpec.named("work"), call -> new CompletableFuture<>());
+    void canBeCancelledInEveryState() {
+        fixture.client.register(FunctionSpec.named("work"), call -> new CompletableFuture<>());
         submit(request("running"));
-        assertThat(world.client.cancel("running")).isTrue();
-        world.drain();
+        assertThat(fixture.client.cancel("running")).isTrue();
+        fixture.drain();
         assertThat(status("running", "a")).isEqualTo(CommandStatus.SUCCEEDED);
         assertThat(status("running", "b")).isEqualTo(CommandStatus.CANCELLED);
 
         submit(RpcRequest.of(Command.of("a", "not.there")).requestId("waiting"));
-        assertThat(world.client.cancel("waiting")).isTrue();
-        world.advance(Duration.ofMinutes(2));
+        assertThat(fixture.client.cancel("waiting")).isTrue();
+        fixture.advance(Duration.ofMinutes(2));
         assertThat(status("waiting", "a")).isEqualTo(CommandStatus.CANCELLED);
 
         submit(RpcRequest.of(Command.of("a", "not.there")).requestId("left"));
-        world.crash();
-        assertThat(world.client.cancel("left")).as("not taken up yet").isTrue();
-        world.advance(Duration.ofMinutes(2));
+        fixture.crash();
+        assertThat(fixture.client.cancel("left")).as("not taken up yet").isTrue();
+        fixture.advance(Duration.ofMinutes(2));
         assertThat(status("left", "a")).isEqualTo(CommandStatus.CANCELLED);
 
-        assertThat(world.client.cancel("left")).isFalse();
-        assertThat(world.client.cancel("unknown")).isFalse();
-        assertThat(world.store.messages()).as("three results").isEqualTo(3);
+        assertThat(fixture.client.cancel("left")).isFalse();
+        assertThat(fixture.client.cancel("unknown")).isFalse();
+        assertThat(fixture.store.messages()).as("three results").isEqualTo(3);
     }
 
     private CommandStatus status(String requestId, String command) {
-        return world.client.result(requestId).orElseThrow().outcomes().get(command).status();
+        return fixture.client.result(requestId).orElseThrow().outcomes().get(command).status();
     }
 
     @Test
     void nobodyElseSendsToTheNodesQueuesOrConsumesFromThem() {
-        QueueClient queues = world.queues.client(world.context(Caller.local("app")));
+        QueueClient queues = fixture.queues.client(fixture.context(Caller.local("app")));
         submit(RpcRequest.of(Command.of("a", "not.there")).requestId("r1"));
         for (ThrowingCallable forbidden :
                 List.<ThrowingCallable>of(
@@ -243,27 +243,27 @@ class DurableRequestTest {
     void brokenGraphsAreRefusedBeforeTheyAreKept() {
         assertThatThrownBy(
                         () ->
-                                world.client.submit(
+                                fixture.client.submit(
                                         RpcRequest.of(Command.of("a", "f", Ref.to("nobody")))))
                 .hasMessageContaining("nobody");
-        assertThat(world.store.messages()).isZero();
+        assertThat(fixture.store.messages()).isZero();
     }
 
     @Test
-    void noKeptRequestIsLostWhateverHappens() {
+    void randomCrashesLoseNoRequest() {
         for (long seed = 0; seed < 200; seed++) {
-            lead(seed, DurableRpcFixture.simple(seed));
+            simulate(seed, DurableRpcFixture.simple(seed));
         }
     }
 
     @Test
-    void norByAJournalThatLosesPower() {
+    void powerLossesLoseNoRequest() {
         for (long seed = 0; seed < 100; seed++) {
-            lead(seed, DurableRpcFixture.journal(seed));
+            simulate(seed, DurableRpcFixture.journal(seed));
         }
     }
 
-    private static void lead(long seed, DurableRpcFixture node) {
+    private static void simulate(long seed, DurableRpcFixture node) {
         Random random = new Random(seed);
         Map<String, Integer> runs = new HashMap<>();
         List<String> kept = new ArrayList<>();

@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A node with RPC and queues that can stop and die, on virtual time with a seeded scheduler. */
+/**
+ * A node with RPC and queues that can restart and crash, on virtual time with a seeded scheduler.
+ */
 final class DurableRpcFixture {
 
     private static final NodeInfo NODE = new NodeInfo("n1", "c1", "0.1");
@@ -34,12 +36,12 @@ final class DurableRpcFixture {
     RpcEngine rpc;
     RpcClient client;
 
-    /** A node whose queues are in a store that keeps everything at once. */
+    /** Creates a node whose queue store is durable immediately. */
     static DurableRpcFixture simple(long seed) {
         return new DurableRpcFixture(seed, false);
     }
 
-    /** A node whose queues are in a journal on a simulated disk. */
+    /** Creates a node whose queues use a journal on a simulated disk. */
     static DurableRpcFixture journal(long seed) {
         return new DurableRpcFixture(seed, true);
     }
@@ -77,7 +79,7 @@ final class DurableRpcFixture {
                 caller, new TreeCodec(), new Gate(GateSettings.defaults()), scheduler);
     }
 
-    /** Runs what can run without time passing. */
+    /** Runs all tasks that are due. */
     void drain() {
         do {
             scheduler.drain();
@@ -85,7 +87,7 @@ final class DurableRpcFixture {
         } while (scheduler.pending() > 0);
     }
 
-    /** Lets the disk do what it has to. */
+    /** Runs the journal's pending disk work. */
     void work() {
         if (journal != null) {
             journal.work();
@@ -97,7 +99,7 @@ final class DurableRpcFixture {
         drain();
     }
 
-    /** Stops in order and starts again. */
+    /** Shuts down cleanly and restarts. */
     void restart() {
         rpc.close();
         drain();
@@ -107,7 +109,7 @@ final class DurableRpcFixture {
         start();
     }
 
-    /** Loses power and starts again: nothing that was under way ends. */
+    /** Simulates a power loss and restarts; work in flight never completes. */
     void crash() {
         if (journal != null) {
             journal.losePower(new Random(seed + starts));

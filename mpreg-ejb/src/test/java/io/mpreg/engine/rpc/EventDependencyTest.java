@@ -27,24 +27,24 @@ import org.junit.jupiter.api.Test;
 
 class EventDependencyTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
-    private final int baseline = bench.router.registered.get();
+    private final RpcFixture fixture = new RpcFixture(1);
+    private final int baseline = fixture.router.registered.get();
 
     @AfterEach
     void nothingIsLeft() {
-        assertThat(bench.router.registered).hasValue(baseline);
-        assertThat(RpcProbe.awaitedEvents(bench.engine)).isZero();
-        assertThat(bench.time.pending()).isZero();
+        assertThat(fixture.router.registered).hasValue(baseline);
+        assertThat(RpcProbe.awaitedEvents(fixture.engine)).isZero();
+        assertThat(fixture.time.pending()).isZero();
     }
 
     private CompletableFuture<RpcResult> await(EventDependency event) {
-        return bench.start(
+        return fixture.start(
                 RpcRequest.of(Command.of("a", "mpreg.echo", Ref.to(event.name())).after(event)));
     }
 
     private void publish(String topic, String json) {
-        RandomWaits.publish(bench, topic, json, Headers.NONE);
-        bench.scheduler.drain();
+        RandomWaits.publish(fixture, topic, json, Headers.NONE);
+        fixture.scheduler.drain();
     }
 
     private static EventDependency strategy(
@@ -78,10 +78,10 @@ class EventDependencyTest {
     void theFirstEventIsTheValue() {
         CompletableFuture<RpcResult> result =
                 await(EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*"));
-        assertThat(bench.router.registered).hasValue(baseline + 1);
+        assertThat(fixture.router.registered).hasValue(baseline + 1);
         publish("other.placed", "0");
         assertThat(result).isNotDone();
-        bench.advance(Duration.ofSeconds(3));
+        fixture.advance(Duration.ofSeconds(3));
         publish("orders.placed", "{\"n\":1}");
         publish("orders.placed", "{\"n\":2}");
         assertThat(value(result)).isEqualTo("{\"n\":1}");
@@ -89,7 +89,7 @@ class EventDependencyTest {
     }
 
     @Test
-    void aFieldOfItAndHeadersThatItMustHave() {
+    void fieldSelectionAndHeaderFilter() {
         EventDependency event =
                 new EventDependency(
                         "e",
@@ -108,15 +108,15 @@ class EventDependencyTest {
         CompletableFuture<RpcResult> result = await(event);
         publish("orders", "1");
         RandomWaits.publish(
-                bench,
+                fixture,
                 "orders.x",
                 "{\"lines\":[0,{\"sku\":\"s\"}]}",
                 Headers.of("tenant", "t1").with("other", "x"));
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(value(result)).isEqualTo("\"s\"");
         CompletableFuture<RpcResult> missing = await(event);
-        RandomWaits.publish(bench, "orders", "{}", Headers.of("tenant", "t1"));
-        bench.scheduler.drain();
+        RandomWaits.publish(fixture, "orders", "{}", Headers.of("tenant", "t1"));
+        fixture.scheduler.drain();
         assertThat(missing.join().outcomes().get("a").error().orElseThrow().code())
                 .isEqualTo("MPREG-1007");
     }
@@ -185,11 +185,11 @@ class EventDependencyTest {
     void anotherRequestsCommandIsAnEventThoughItsProgressIsOff() {
         CompletableFuture<RpcResult> result =
                 await(EventDependency.on("e", Type.RPC_COMMAND, "other:b.completed"));
-        bench.run(RpcRequest.of(Command.of("b", "mpreg.echo", "done")).requestId("other"));
+        fixture.run(RpcRequest.of(Command.of("b", "mpreg.echo", "done")).requestId("other"));
         assertThat(value(result)).isEqualTo("\"done\"");
-        bench.router.dispatched.clear();
-        bench.run(RpcRequest.of(Command.of("b", "mpreg.echo", "done")).requestId("other"));
-        assertThat(bench.router.dispatched).isEmpty();
+        fixture.router.dispatched.clear();
+        fixture.run(RpcRequest.of(Command.of("b", "mpreg.echo", "done")).requestId("other"));
+        assertThat(fixture.router.dispatched).isEmpty();
     }
 
     @Test
@@ -197,9 +197,9 @@ class EventDependencyTest {
         CompletableFuture<RpcResult> result = await(strategy(Strategy.DELAYED, null, 500, 0, 0));
         publish("orders.x", "1");
         publish("orders.x", "2");
-        bench.advance(Duration.ofMillis(499));
+        fixture.advance(Duration.ofMillis(499));
         assertThat(result).isNotDone();
-        bench.advance(Duration.ofMillis(1));
+        fixture.advance(Duration.ofMillis(1));
         assertThat(value(result)).isEqualTo("1");
     }
 
@@ -210,10 +210,10 @@ class EventDependencyTest {
         assertThat(value(count)).isEqualTo("[0,1,2]");
         CompletableFuture<RpcResult> time = await(strategy(Strategy.BATCH, null, 0, 0, 200));
         publish("orders.x", "\"a\"");
-        bench.advance(Duration.ofMillis(199));
+        fixture.advance(Duration.ofMillis(199));
         publish("orders.x", "\"b\"");
         assertThat(time).isNotDone();
-        bench.advance(Duration.ofMillis(1));
+        fixture.advance(Duration.ofMillis(1));
         assertThat(value(time)).isEqualTo("[\"a\",\"b\"]");
         CompletableFuture<RpcResult> either = await(strategy(Strategy.BATCH, null, 0, 2, 200));
         publish("orders.x", "1");
@@ -247,6 +247,7 @@ class EventDependencyTest {
                                     0,
                                     0));
             publish("orders.x", c.not());
+            assertThat(result).as(c.toString()).isNotDone();
             publish("orders.x", "7");
             assertThat(c.operator() == Operator.EXISTS && c.operand().equals(false))
                     .as(c.toString())
@@ -264,7 +265,7 @@ class EventDependencyTest {
         CompletableFuture<RpcResult> required = await(event);
         CompletableFuture<RpcResult> optional = await(event.orElse(Map.of("none", true)));
         CompletableFuture<RpcResult> node =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(
                                         Command.of("a", "mpreg.echo", 1)
                                                 .after(
@@ -274,12 +275,12 @@ class EventDependencyTest {
                                                                 "orders.*")),
                                         Command.of("b", "mpreg.echo", Ref.to("a")))
                                 .timeout(Duration.ofSeconds(60)));
-        bench.advance(Duration.ofSeconds(2));
+        fixture.advance(Duration.ofSeconds(2));
         CommandOutcome outcome = required.join().outcomes().get("a");
         assertThat(outcome.status()).isEqualTo(CommandStatus.TIMED_OUT);
         assertThat(outcome.error().orElseThrow().code()).isEqualTo("MPREG-1004");
         assertThat(value(optional)).isEqualTo("{\"none\":true}");
-        bench.advance(Duration.ofSeconds(28));
+        fixture.advance(Duration.ofSeconds(28));
         assertThat(node.join().outcomes().get("a").status()).isEqualTo(CommandStatus.TIMED_OUT);
         assertThat(node.join().outcomes().get("b").status()).isEqualTo(CommandStatus.SKIPPED);
     }
@@ -287,7 +288,7 @@ class EventDependencyTest {
     @Test
     void anotherCommandCanReferToTheEvent() {
         CompletableFuture<RpcResult> result =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(
                                 Command.of("a", "mpreg.echo", 1)
                                         .after(
@@ -299,19 +300,19 @@ class EventDependencyTest {
     }
 
     @Test
-    void theNodeAdmitsOnlySoMany() {
+    void awaitedEventsAreLimited() {
         Command waiting =
                 Command.of("a", "mpreg.echo", 1)
                         .after(EventDependency.on("e", Type.PUBSUB_MESSAGE, "x"));
         List<CompletableFuture<RpcResult>> open =
                 IntStream.range(0, 1000)
-                        .mapToObj(i -> bench.start(RpcRequest.of(waiting)))
+                        .mapToObj(i -> fixture.start(RpcRequest.of(waiting)))
                         .toList();
         MpregException error =
                 catchThrowableOfType(
-                        MpregException.class, () -> bench.client.execute(RpcRequest.of(waiting)));
+                        MpregException.class, () -> fixture.client.execute(RpcRequest.of(waiting)));
         assertThat(error.code()).isEqualTo(ErrorCode.LIMIT_REACHED);
-        assertThat(RpcProbe.openRequests(bench.engine)).isEqualTo(1000);
+        assertThat(RpcProbe.openRequests(fixture.engine)).isEqualTo(1000);
         publish("x", "1");
         assertThat(open).allMatch(CompletableFuture::isDone);
     }

@@ -15,24 +15,25 @@ import org.junit.jupiter.api.Test;
 
 class NestedCallTest {
 
-    private final RpcFixture bench = new RpcFixture(3);
+    private final RpcFixture fixture = new RpcFixture(3);
     private final List<RpcContext> inner = new ArrayList<>();
 
     private CompletableFuture<RpcResult> start(RpcRequest nested) {
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("inner"),
                 call -> {
                     inner.add(call);
                     return new CompletableFuture<>();
                 });
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("outer"),
                 call -> {
                     CompletableFuture<Object> slept = new CompletableFuture<>();
-                    bench.time.schedule(Duration.ofSeconds(2), () -> slept.complete(1));
-                    return slept.thenCompose(woken -> bench.client.executeAsync(call.part(nested)));
+                    fixture.time.schedule(Duration.ofSeconds(2), () -> slept.complete(1));
+                    return slept.thenCompose(
+                            woken -> fixture.client.executeAsync(call.part(nested)));
                 });
-        return bench.start(
+        return fixture.start(
                 RpcRequest.of(Command.of("a", "outer").timeout(Duration.ofSeconds(5)))
                         .correlationId("trace-1"));
     }
@@ -40,21 +41,21 @@ class NestedCallTest {
     @Test
     void timeThatIsLeftShrinksFromCallToCall() {
         CompletableFuture<RpcResult> result = start(RpcRequest.of(Command.of("b", "inner")));
-        bench.advance(Duration.ofSeconds(2));
+        fixture.advance(Duration.ofSeconds(2));
         assertThat(inner).hasSize(1);
         assertThat(inner.get(0).timeLeft()).isEqualTo(Duration.ofSeconds(3));
         assertThat(inner.get(0).correlationId()).isEqualTo("trace-1");
-        bench.advance(Duration.ofSeconds(3));
+        fixture.advance(Duration.ofSeconds(3));
         assertThat(inner.get(0).isCancelled()).isTrue();
         assertThat(result.join().outcomes().get("a").error().orElseThrow().code())
                 .isEqualTo("MPREG-1004");
-        assertThat(RpcProbe.openRequests(bench.engine)).isZero();
+        assertThat(RpcProbe.openRequests(fixture.engine)).isZero();
     }
 
     @Test
-    void aShorterTimeOfItsOwnCounts() {
+    void aShorterNestedTimeoutApplies() {
         start(RpcRequest.of(Command.of("b", "inner")).timeout(Duration.ofSeconds(1)));
-        bench.advance(Duration.ofSeconds(2));
+        fixture.advance(Duration.ofSeconds(2));
         assertThat(inner.get(0).timeLeft()).isEqualTo(Duration.ofSeconds(1));
     }
 }

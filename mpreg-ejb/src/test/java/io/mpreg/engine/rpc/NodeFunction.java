@@ -38,7 +38,7 @@ final class NodeFunction implements FunctionHandler {
         }
         if (behaviour == RandomGraph.Behaviour.FAILS) {
             running.decrementAndGet();
-            throw asTold();
+            throw plannedFailure();
         }
         CompletableFuture<Object> result = new CompletableFuture<>();
         later.execute(
@@ -47,7 +47,7 @@ final class NodeFunction implements FunctionHandler {
                     if (behaviour == RandomGraph.Behaviour.LATER) {
                         result.complete(Map.of("v", value, "l", List.of(value)));
                     } else {
-                        result.completeExceptionally(asTold());
+                        result.completeExceptionally(plannedFailure());
                     }
                 });
         return result;
@@ -66,7 +66,7 @@ final class NodeFunction implements FunctionHandler {
         throw new AssertionError("not resolved: " + tree);
     }
 
-    private static MpregException asTold() {
+    private static MpregException plannedFailure() {
         return MpregException.of(ErrorCode.EXECUTION_FAILED, "as told");
     }
 }

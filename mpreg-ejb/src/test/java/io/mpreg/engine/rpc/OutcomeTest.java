@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeTest {
 
-    private final RpcFixture bench = new RpcFixture(3);
+    private final RpcFixture fixture = new RpcFixture(3);
     private final List<RpcContext> calls = new ArrayList<>();
     private final List<CompletableFuture<Object>> answers = new ArrayList<>();
 
-    /** A function whose calls are answered by the test. */
+    /** Handles a call by leaving its answer to the test. */
     private Object pending(RpcContext call) {
         calls.add(call);
         CompletableFuture<Object> answer = new CompletableFuture<>();
@@ -48,34 +48,34 @@ class OutcomeTest {
 
     @Test
     void unknownFunction() {
-        bench.client.register(FunctionSpec.named("prices.total").version("1.4"), c -> 1);
+        fixture.client.register(FunctionSpec.named("prices.total").version("1.4"), c -> 1);
         failed(
-                bench.run(Command.of("a", "prices.totl")),
+                fixture.run(Command.of("a", "prices.totl")),
                 "a",
                 ErrorCode.UNKNOWN_FUNCTION,
                 "'prices.total'");
         failed(
-                bench.run(Command.of("a", "prices.total").version(">=2")),
+                fixture.run(Command.of("a", "prices.total").version(">=2")),
                 "a",
                 ErrorCode.UNKNOWN_FUNCTION,
                 "1.4 is not >=2");
         failed(
-                bench.run(Command.of("a", "prices.total").resources("gpu")),
+                fixture.run(Command.of("a", "prices.total").resources("gpu")),
                 "a",
                 ErrorCode.UNKNOWN_FUNCTION,
                 "lacks [gpu]");
         failed(
-                bench.run(Command.of("a", "prices.total").targetCluster("c9")),
+                fixture.run(Command.of("a", "prices.total").targetCluster("c9")),
                 "a",
                 ErrorCode.UNKNOWN_FUNCTION,
                 "c9");
         failed(
-                bench.run(Command.of("a", "prices.total").functionId("p")),
+                fixture.run(Command.of("a", "prices.total").functionId("p")),
                 "a",
                 ErrorCode.UNKNOWN_FUNCTION,
                 "'p'");
         failed(
-                bench.run(Command.of("a", "not a topic")),
+                fixture.run(Command.of("a", "not a topic")),
                 "a",
                 ErrorCode.UNKNOWN_FUNCTION,
                 "not a topic");
@@ -83,14 +83,14 @@ class OutcomeTest {
 
     @Test
     void failureReachesTheCallerWithoutItsStack() {
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("f"),
                 c -> {
                     throw MpregException.of(ErrorCode.EXECUTION_FAILED, "out of paper");
                 });
-        failed(bench.run(Command.of("a", "f")), "a", ErrorCode.EXECUTION_FAILED, "out of paper");
-        CompletableFuture<?> call = bench.client.callAsync("f").toCompletableFuture();
-        bench.scheduler.drain();
+        failed(fixture.run(Command.of("a", "f")), "a", ErrorCode.EXECUTION_FAILED, "out of paper");
+        CompletableFuture<?> call = fixture.client.callAsync("f").toCompletableFuture();
+        fixture.scheduler.drain();
         call.handle(
                         (value, error) -> {
                             assertThat(error).isInstanceOf(MpregException.class);
@@ -103,21 +103,25 @@ class OutcomeTest {
 
     @Test
     void resultThatCannotBeSent() {
-        bench.client.register(FunctionSpec.named("f"), c -> Double.NaN);
-        failed(bench.run(Command.of("a", "f")), "a", ErrorCode.EXECUTION_FAILED, "cannot be sent");
+        fixture.client.register(FunctionSpec.named("f"), c -> Double.NaN);
+        failed(
+                fixture.run(Command.of("a", "f")),
+                "a",
+                ErrorCode.EXECUTION_FAILED,
+                "cannot be sent");
     }
 
     @Test
     void argumentOfTheWrongType() {
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("f"), c -> c.<Object>arg(0, List.class).toString());
         failed(
-                bench.run(Command.of("a", "f", "text")),
+                fixture.run(Command.of("a", "f", "text")),
                 "a",
                 ErrorCode.EXECUTION_FAILED,
-                "args[0] of 'f' is no java.util.List");
+                "args[0] of 'f' is not a java.util.List");
         failed(
-                bench.run(Command.of("a", "f")),
+                fixture.run(Command.of("a", "f")),
                 "a",
                 ErrorCode.EXECUTION_FAILED,
                 "args[0]: 'f' needs a java.util.List");
@@ -126,7 +130,7 @@ class OutcomeTest {
     @Test
     void unresolvableReference() {
         RpcResult result =
-                bench.run(
+                fixture.run(
                         Command.of("a", "mpreg.echo", Map.of("x", List.of(1))),
                         Command.of("field", "mpreg.echo", Ref.to("a").field("y")),
                         Command.of("index", "mpreg.echo", Ref.to("a").field("x").index(1)),
@@ -143,14 +147,14 @@ class OutcomeTest {
 
     @Test
     void commandOutOfTime() {
-        bench.client.register(FunctionSpec.named("slow"), this::pending);
+        fixture.client.register(FunctionSpec.named("slow"), this::pending);
         CompletableFuture<RpcResult> result =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(
                                 Command.of("a", "slow").timeout(Duration.ofMillis(100)),
                                 Command.of("b", "mpreg.echo", Ref.to("a"))));
         assertThat(calls.get(0).timeLeft()).isEqualTo(Duration.ofMillis(100));
-        bench.advance(Duration.ofMillis(100));
+        fixture.advance(Duration.ofMillis(100));
         CommandOutcome a = result.join().outcomes().get("a");
         assertThat(a.status()).isEqualTo(CommandStatus.TIMED_OUT);
         assertThat(a.error().orElseThrow().code()).isEqualTo("MPREG-1004");
@@ -158,21 +162,21 @@ class OutcomeTest {
         assertThat(result.join().outcomes().get("b").status()).isEqualTo(CommandStatus.SKIPPED);
         assertThat(calls.get(0).isCancelled()).isTrue();
         answers.get(0).complete("too late");
-        assertThat(bench.time.pending()).isZero();
+        assertThat(fixture.time.pending()).isZero();
     }
 
     @Test
     void requestOutOfTime() {
-        bench.client.register(FunctionSpec.named("slow"), this::pending);
+        fixture.client.register(FunctionSpec.named("slow"), this::pending);
         CompletableFuture<RpcResult> result =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(
                                         Command.of("a", "slow"),
                                         Command.of("b", "mpreg.echo", Ref.to("a")),
                                         Command.of("c", "mpreg.echo", 1))
                                 .timeout(Duration.ofSeconds(1)));
         assertThat(calls.get(0).timeLeft()).isEqualTo(Duration.ofSeconds(1));
-        bench.advance(Duration.ofSeconds(1));
+        fixture.advance(Duration.ofSeconds(1));
         Map<String, CommandOutcome> outcomes = result.join().outcomes();
         assertThat(outcomes.get("a").status()).isEqualTo(CommandStatus.TIMED_OUT);
         assertThat(outcomes.get("b").status()).isEqualTo(CommandStatus.TIMED_OUT);
@@ -183,51 +187,51 @@ class OutcomeTest {
     @Test
     void cancelReachesTheFunction() {
         AtomicInteger told = new AtomicInteger();
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("slow"),
                 call -> {
                     call.onCancel(told::incrementAndGet);
                     return pending(call);
                 });
         CompletableFuture<RpcResult> result =
-                bench.start(
+                fixture.start(
                         RpcRequest.of(
                                         Command.of("a", "slow"),
                                         Command.of("b", "mpreg.echo", Ref.to("a")))
                                 .requestId("r1"));
-        assertThat(bench.client.cancel("r2")).isFalse();
-        assertThat(bench.client.cancel("r1")).isTrue();
-        bench.scheduler.drain();
+        assertThat(fixture.client.cancel("r2")).isFalse();
+        assertThat(fixture.client.cancel("r1")).isTrue();
+        fixture.scheduler.drain();
         assertThat(told).hasValue(1);
         assertThat(calls.get(0).isCancelled()).isTrue();
         calls.get(0).onCancel(told::incrementAndGet);
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(told).hasValue(2);
         for (CommandOutcome outcome : result.join().outcomes().values()) {
             assertThat(outcome.status()).isEqualTo(CommandStatus.CANCELLED);
             assertThat(outcome.error().orElseThrow().code()).isEqualTo("MPREG-1005");
         }
-        assertThat(bench.client.cancel("r1")).isFalse();
+        assertThat(fixture.client.cancel("r1")).isFalse();
     }
 
     @Test
     void requestIdInUse() {
-        bench.client.register(FunctionSpec.named("slow"), this::pending);
+        fixture.client.register(FunctionSpec.named("slow"), this::pending);
         RpcRequest request = RpcRequest.of(Command.of("a", "slow")).requestId("r1");
-        CompletableFuture<RpcResult> first = bench.start(request);
+        CompletableFuture<RpcResult> first = fixture.start(request);
         MpregException error =
-                catchThrowableOfType(MpregException.class, () -> bench.client.execute(request));
+                catchThrowableOfType(MpregException.class, () -> fixture.client.execute(request));
         assertThat(error.code()).isEqualTo(ErrorCode.CONFLICT);
         answers.get(0).complete(1);
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(first.join().requestId()).isEqualTo("r1");
-        assertThat(bench.run(request).result("a")).hasToString("1");
+        assertThat(fixture.run(request).result("a")).hasToString("1");
         assertThat(calls).as("the key ran once").hasSize(1);
         CompletableFuture<RpcResult> other =
-                bench.start(RpcRequest.of(Command.of("a", "slow", "x")).requestId("r1"));
+                fixture.start(RpcRequest.of(Command.of("a", "slow", "x")).requestId("r1"));
         assertThat(calls).as("other arguments are another call").hasSize(2);
         answers.get(1).complete(2);
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(other.join().result("a")).hasToString("2");
     }
 
@@ -309,7 +313,7 @@ class OutcomeTest {
             List<Registration> all = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
                 all.add(
-                        bench.another("app" + i)
+                        fixture.another("app" + i)
                                 .register(
                                         FunctionSpec.named(name).idempotent(idempotent),
                                         call -> {
@@ -320,7 +324,7 @@ class OutcomeTest {
                                             return call.idempotencyKey();
                                         }));
             }
-            RpcResult result = bench.run(Command.of("a", name));
+            RpcResult result = fixture.run(Command.of("a", name));
             if (idempotent) {
                 assertThat(result.outcomes().get("a").attempt()).isEqualTo(3);
                 assertThat(result.result("a").as(String.class))
@@ -334,52 +338,52 @@ class OutcomeTest {
     }
 
     @Test
-    void callsThatWaitAtAProviderThatGoesAreRunByAnother() {
+    void waitingCallsFailOverWhenTheProviderLeaves() {
         Registration going =
-                bench.client.register(FunctionSpec.named("f").concurrency(1), this::pending);
+                fixture.client.register(FunctionSpec.named("f").concurrency(1), this::pending);
         CompletableFuture<RpcResult> result =
-                bench.start(RpcRequest.of(Command.of("a", "f"), Command.of("b", "f")));
+                fixture.start(RpcRequest.of(Command.of("a", "f"), Command.of("b", "f")));
         assertThat(calls).hasSize(1);
-        bench.another("other").register(FunctionSpec.named("f"), c -> "other");
+        fixture.another("other").register(FunctionSpec.named("f"), c -> "other");
         going.close();
         going.close();
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         answers.get(0).complete("first");
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(result.join().outcomes().get("a").attempt()).isEqualTo(1);
         assertThat(result.join().outcomes().get("b").attempt()).isEqualTo(2);
         assertThat(result.join().result("b").as(String.class)).isEqualTo("other");
     }
 
     @Test
-    void nothingReachesAFunctionThatWasTakenBack() {
-        Registration going = bench.client.register(FunctionSpec.named("f"), this::pending);
+    void anUnregisteredFunctionIsNotCalled() {
+        Registration going = fixture.client.register(FunctionSpec.named("f"), this::pending);
         CompletableFuture<RpcResult> result =
-                bench.client
+                fixture.client
                         .executeAsync(RpcRequest.of(Command.of("a", "f")))
                         .toCompletableFuture();
         going.close();
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(calls).isEmpty();
-        failed(result.join(), "a", ErrorCode.PROVIDER_UNREACHABLE, "taken back");
-        failed(bench.run(Command.of("a", "f")), "a", ErrorCode.UNKNOWN_FUNCTION, "'f'");
+        failed(result.join(), "a", ErrorCode.PROVIDER_UNREACHABLE, "unregistered");
+        failed(fixture.run(Command.of("a", "f")), "a", ErrorCode.UNKNOWN_FUNCTION, "'f'");
     }
 
     @Test
     void registrationsThatContradict() {
-        bench.client.register(FunctionSpec.named("f").functionId("id-f"), c -> 1);
-        assertConflict(bench.client, FunctionSpec.named("f").functionId("id-f").version("1.0"));
-        assertConflict(bench.another("b"), FunctionSpec.named("f").functionId("other"));
-        assertConflict(bench.another("b"), FunctionSpec.named("g").functionId("id-f"));
+        fixture.client.register(FunctionSpec.named("f").functionId("id-f"), c -> 1);
+        assertConflict(fixture.client, FunctionSpec.named("f").functionId("id-f").version("1.0"));
+        assertConflict(fixture.another("b"), FunctionSpec.named("f").functionId("other"));
+        assertConflict(fixture.another("b"), FunctionSpec.named("g").functionId("id-f"));
         Registration second =
-                bench.client.register(
+                fixture.client.register(
                         FunctionSpec.named("f").functionId("id-f").version("2"), c -> 2);
-        assertThat(bench.run(Command.of("a", "f")).result("a")).hasToString("2");
+        assertThat(fixture.run(Command.of("a", "f")).result("a")).hasToString("2");
         second.close();
-        assertThat(bench.run(Command.of("a", "f")).result("a")).hasToString("1");
-        assertThatThrownBy(() -> bench.client.register(FunctionSpec.named("mpreg.x"), c -> 1))
+        assertThat(fixture.run(Command.of("a", "f")).result("a")).hasToString("1");
+        assertThatThrownBy(() -> fixture.client.register(FunctionSpec.named("mpreg.x"), c -> 1))
                 .hasMessageContaining("mpreg.");
-        assertThatThrownBy(() -> bench.client.register(FunctionSpec.named("a.*"), c -> 1))
+        assertThatThrownBy(() -> fixture.client.register(FunctionSpec.named("a.*"), c -> 1))
                 .isInstanceOf(MpregException.class);
     }
 
@@ -391,18 +395,18 @@ class OutcomeTest {
     }
 
     @Test
-    void aStoppedEngineRefusesAndEndsWhatWasOpen() {
-        bench.client.register(FunctionSpec.named("slow"), this::pending);
-        CompletableFuture<RpcResult> open = bench.start(RpcRequest.of(Command.of("a", "slow")));
-        bench.engine.close();
-        bench.scheduler.drain();
+    void aStoppedEngineRefusesAndCancelsRequests() {
+        fixture.client.register(FunctionSpec.named("slow"), this::pending);
+        CompletableFuture<RpcResult> open = fixture.start(RpcRequest.of(Command.of("a", "slow")));
+        fixture.engine.close();
+        fixture.scheduler.drain();
         assertThat(open.join().outcomes().get("a").status()).isEqualTo(CommandStatus.CANCELLED);
-        assertThat(bench.router.registered).hasValue(0);
+        assertThat(fixture.router.registered).hasValue(0);
         MpregException error =
                 catchThrowableOfType(
-                        MpregException.class, () -> bench.client.execute(RpcRequest.of()));
+                        MpregException.class, () -> fixture.client.execute(RpcRequest.of()));
         assertThat(error.code()).isEqualTo(ErrorCode.UNAVAILABLE);
-        assertThatThrownBy(() -> bench.client.register(FunctionSpec.named("x"), c -> 1))
+        assertThatThrownBy(() -> fixture.client.register(FunctionSpec.named("x"), c -> 1))
                 .isInstanceOf(MpregException.class);
     }
 }

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 
 class ProgressTest {
 
-    private final RpcFixture bench = new RpcFixture(2);
+    private final RpcFixture fixture = new RpcFixture(2);
     private final List<UnifiedMessage> heard = new ArrayList<>();
 
     private void listen(String pattern) {
-        bench.router.add(
+        fixture.router.add(
                 TopicPattern.of(pattern),
                 new RouteReceiver() {
                     @Override
@@ -64,9 +64,9 @@ class ProgressTest {
     }
 
     @Test
-    void theWholeCourseIsPublished() {
+    void allLifecycleEventsArePublished() {
         listen("mpreg.rpc.#");
-        bench.run(request().progress(true));
+        fixture.run(request().progress(true));
         assertThat(topics())
                 .containsExactly(
                         "mpreg.rpc.level.0.started",
@@ -91,30 +91,32 @@ class ProgressTest {
 
     @Test
     void nothingIsBuiltWhenOffOrUnheard() {
-        bench.run(request().progress(true));
-        assertThat(bench.router.dispatched).isEmpty();
+        fixture.run(request().progress(true));
+        assertThat(fixture.router.dispatched).isEmpty();
         listen("mpreg.rpc.#");
-        bench.run(request());
-        assertThat(bench.router.dispatched).isEmpty();
+        fixture.run(request());
+        assertThat(fixture.router.dispatched).isEmpty();
     }
 
     @Test
     void notOneEventIsBuiltWhenItIsOff() {
         listen("mpreg.rpc.#");
-        int before = bench.datesAsked.get();
-        bench.run(request());
-        assertThat(bench.datesAsked).as("every message asks for the date twice").hasValue(before);
-        bench.run(request().progress(true));
-        assertThat(bench.datesAsked).hasValue(before + 2 * heard.size());
+        int before = fixture.wallClockReads.get();
+        fixture.run(request());
+        assertThat(fixture.wallClockReads)
+                .as("every message asks for the date twice")
+                .hasValue(before);
+        fixture.run(request().progress(true));
+        assertThat(fixture.wallClockReads).hasValue(before + 2 * heard.size());
         assertThat(heard).hasSize(9);
     }
 
     @Test
-    void levelsAreCompletedInOrderWithWhatTheyYielded() {
+    void levelsCompleteInOrderWithTheirResults() {
         listen("mpreg.rpc.level.*.completed");
         CompletableFuture<Object> late = new CompletableFuture<>();
-        bench.client.register(FunctionSpec.named("late"), call -> late);
-        bench.start(
+        fixture.client.register(FunctionSpec.named("late"), call -> late);
+        fixture.start(
                 RpcRequest.of(
                                 Command.of("slow", "late"),
                                 Command.of("a", "mpreg.echo", 1),
@@ -124,7 +126,7 @@ class ProgressTest {
                         .intermediate(true));
         assertThat(heard).isEmpty();
         late.complete("done");
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(topics())
                 .containsExactly("mpreg.rpc.level.0.completed", "mpreg.rpc.level.1.completed");
         assertThat(heard.get(0).payload().text())
@@ -139,7 +141,7 @@ class ProgressTest {
     @Test
     void anEventThatCameResolvesADependency() {
         listen("mpreg.rpc.dependency.#");
-        bench.start(
+        fixture.start(
                 RpcRequest.of(
                                 Command.of("a", "mpreg.echo", Ref.to("order"))
                                         .after(
@@ -148,21 +150,21 @@ class ProgressTest {
                                                         EventDependency.Type.PUBSUB_MESSAGE,
                                                         "orders.*")))
                         .progress(true));
-        RandomWaits.publish(bench, "orders.placed", "7", Headers.NONE);
-        bench.scheduler.drain();
+        RandomWaits.publish(fixture, "orders.placed", "7", Headers.NONE);
+        fixture.scheduler.drain();
         assertThat(topics()).containsExactly("mpreg.rpc.dependency.order.a.resolved");
     }
 
     @Test
     void progressIsInTheTimeline() {
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("f"),
                 call -> {
                     call.progress(40, "half");
                     return 1;
                 });
-        bench.run(RpcRequest.of(Command.of("a", "f")).progress(true));
-        assertThat(bench.events)
+        fixture.run(RpcRequest.of(Command.of("a", "f")).progress(true));
+        assertThat(fixture.events)
                 .filteredOn(event -> event.type().equals("rpc.command.progress"))
                 .singleElement()
                 .satisfies(
@@ -175,7 +177,7 @@ class ProgressTest {
     @Test
     void failuresSayWhy() {
         listen("mpreg.rpc.command.*.failed");
-        bench.run(
+        fixture.run(
                 RpcRequest.of(
                                 Command.of("a", "mpreg.fail", "no"),
                                 Command.of("b", "mpreg.echo", Ref.to("a")))
@@ -191,11 +193,11 @@ class ProgressTest {
     }
 
     @Test
-    void functionsTellHowFarTheyAreAndTheirSilenceIsBroken() {
+    void progressIsPublishedAndRepeatedByTheHeartbeat() {
         listen("mpreg.rpc.command.*.progress");
         List<RpcContext> calls = new ArrayList<>();
         CompletableFuture<Object> answer = new CompletableFuture<>();
-        bench.client.register(
+        fixture.client.register(
                 FunctionSpec.named("f"),
                 call -> {
                     calls.add(call);
@@ -203,30 +205,30 @@ class ProgressTest {
                     return answer;
                 });
         CompletableFuture<RpcResult> result =
-                bench.start(RpcRequest.of(Command.of("a", "f")).requestId("r1").progress(true));
+                fixture.start(RpcRequest.of(Command.of("a", "f")).requestId("r1").progress(true));
         assertThat(heard).hasSize(1);
         assertThat(heard.get(0).payload().text()).contains("\"percent\":10.0,\"step\":\"reading\"");
-        assertThat(bench.client.active())
+        assertThat(fixture.client.active())
                 .containsExactly(
                         new CommandProgress(
                                 "r1", "a", "f", "n1", Optional.empty(), 10, "reading", 0));
-        bench.advance(Duration.ofSeconds(1));
+        fixture.advance(Duration.ofSeconds(1));
         assertThat(heard).hasSize(2);
-        bench.advance(Duration.ofMillis(500));
+        fixture.advance(Duration.ofMillis(500));
         calls.get(0).progress(50, "writing");
-        bench.advance(Duration.ofMillis(500));
+        fixture.advance(Duration.ofMillis(500));
         assertThat(heard).as("it was not silent for so long").hasSize(3);
-        bench.advance(Duration.ofSeconds(1));
+        fixture.advance(Duration.ofSeconds(1));
         assertThat(heard).hasSize(4);
         answer.complete(1);
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         calls.get(0).progress(99, "too late");
-        bench.advance(Duration.ofSeconds(5));
+        fixture.advance(Duration.ofSeconds(5));
         assertThat(heard).hasSize(4);
         assertThat(result).isDone();
-        assertThat(bench.time.pending()).isZero();
-        assertThat(bench.client.active()).isEmpty();
-        assertThat(bench.client.progress("r1:a"))
+        assertThat(fixture.time.pending()).isZero();
+        assertThat(fixture.client.active()).isEmpty();
+        assertThat(fixture.client.progress("r1:a"))
                 .as("the latest of a command that ended")
                 .contains(
                         new CommandProgress(
@@ -246,7 +248,7 @@ class ProgressTest {
         String one = "\u6f22".repeat(99) + "a";
         String other = "\u6f22".repeat(99) + "b";
         RpcResult result =
-                bench.run(
+                fixture.run(
                         RpcRequest.of(
                                         Command.of(one, "mpreg.echo", 1),
                                         Command.of(other, "mpreg.echo", Ref.to(one)))
@@ -255,19 +257,21 @@ class ProgressTest {
         assertThat(result.successRate()).isEqualTo(100);
         assertThat(heard).hasSize(9);
         assertThatThrownBy(
-                        () -> bench.client.execute(RpcRequest.of().requestId("\u6f22".repeat(134))))
+                        () ->
+                                fixture.client.execute(
+                                        RpcRequest.of().requestId("\u6f22".repeat(134))))
                 .hasMessageContaining("requestId");
     }
 
     @Test
     void theMonitorSeesEveryRequest() {
-        bench.run(
+        fixture.run(
                 RpcRequest.of(
                                 Command.of("a", "mpreg.echo", 1),
                                 Command.of("b", "mpreg.fail", Ref.to("a")))
                         .requestId("r1")
                         .correlationId("trace-1"));
-        assertThat(bench.events)
+        assertThat(fixture.events)
                 .extracting(event -> event.type())
                 .containsExactly(
                         "rpc.started",
@@ -276,12 +280,12 @@ class ProgressTest {
                         "rpc.command.started",
                         "rpc.command.failed",
                         "rpc.completed");
-        assertThat(bench.events)
+        assertThat(fixture.events)
                 .allMatch(
                         event ->
                                 event.trackingId().equals("r1")
                                         && event.correlationId().equals("trace-1"));
-        assertThat(bench.events.get(4).details()).containsEntry("code", "MPREG-1003");
-        assertThat(bench.events.get(5).success()).isFalse();
+        assertThat(fixture.events.get(4).details()).containsEntry("code", "MPREG-1003");
+        assertThat(fixture.events.get(5).success()).isFalse();
     }
 }

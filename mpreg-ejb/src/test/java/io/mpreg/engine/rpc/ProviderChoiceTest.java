@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 
 class ProviderChoiceTest {
 
-    private final RpcFixture bench = new RpcFixture(5);
+    private final RpcFixture fixture = new RpcFixture(5);
 
     private void provide(FunctionSpec spec, String answer) {
-        bench.another(answer).register(spec, call -> answer);
+        fixture.another(answer).register(spec, call -> answer);
     }
 
     private String chosen(Command command) {
-        return bench.run(command).result(command.name()).as(String.class);
+        return fixture.run(command).result(command.name()).as(String.class);
     }
 
     @Test
@@ -59,7 +59,7 @@ class ProviderChoiceTest {
     void theLeastLoaded() {
         Map<String, Integer> runs = new ConcurrentHashMap<>();
         for (String name : List.of("x", "y", "z")) {
-            bench.another(name)
+            fixture.another(name)
                     .register(
                             FunctionSpec.named("f"),
                             call -> {
@@ -68,7 +68,7 @@ class ProviderChoiceTest {
                             });
         }
         for (int i = 0; i < 30; i++) {
-            bench.start(RpcRequest.of(Command.of("a", "f")));
+            fixture.start(RpcRequest.of(Command.of("a", "f")));
         }
         assertThat(runs).isEqualTo(Map.of("x", 10, "y", 10, "z", 10));
     }
@@ -86,9 +86,9 @@ class ProviderChoiceTest {
     }
 
     @Test
-    void whoeverWasLostGetsLessUntilItHasRecovered() {
+    void aLostProviderIsAvoidedUntilItRecovers() {
         FunctionSpec spec = FunctionSpec.named("f").idempotent(true);
-        bench.another("x")
+        fixture.another("x")
                 .register(
                         spec,
                         call -> {
@@ -97,22 +97,22 @@ class ProviderChoiceTest {
         provide(spec, "y");
         int second = 0;
         for (int i = 0; i < 300; i++) {
-            RpcResult result = bench.run(Command.of("a", "f"));
+            RpcResult result = fixture.run(Command.of("a", "f"));
             assertThat(result.result("a").as(String.class)).isEqualTo("y");
             second += result.outcomes().get("a").attempt() - 1;
         }
         assertThat(second).as("how often the sick one was tried").isEqualTo(1);
-        bench.advance(Duration.ofMinutes(2));
+        fixture.advance(Duration.ofMinutes(2));
         second = 0;
         for (int i = 0; i < 30; i++) {
-            second += bench.run(Command.of("a", "f")).outcomes().get("a").attempt() - 1;
+            second += fixture.run(Command.of("a", "f")).outcomes().get("a").attempt() - 1;
         }
         assertThat(second).as("it gets its chance again").isEqualTo(1);
     }
 
     @Test
     void anUnreliableProviderCountsAsBusier() {
-        ProviderHealth health = new ProviderHealth(bench.time);
+        ProviderHealth health = new ProviderHealth(fixture.time);
         assertThat(health.score()).isEqualTo(1);
         health.failed();
         assertThat(health.score()).isEqualTo(0.5);
@@ -122,11 +122,11 @@ class ProviderChoiceTest {
             health.failed();
         }
         assertThat(health.score()).isEqualTo(1.0 / 16);
-        bench.time.advance(Duration.ofSeconds(10));
+        fixture.time.advance(Duration.ofSeconds(10));
         assertThat(health.score()).isEqualTo(0.5);
         health.answered();
         assertThat(health.score()).isEqualTo(0.625);
-        bench.time.advance(Duration.ofMinutes(2));
+        fixture.time.advance(Duration.ofMinutes(2));
         assertThat(health.score()).isEqualTo(1);
     }
 
@@ -135,7 +135,7 @@ class ProviderChoiceTest {
         provide(FunctionSpec.named("f").version("2"), "new");
         provide(FunctionSpec.named("f").version("1"), "old");
         RpcPlan plan =
-                bench.client.explain(
+                fixture.client.explain(
                         RpcRequest.of(
                                 Command.of("b", "mpreg.echo", Ref.to("a")),
                                 Command.of("a", "f").version("1"),
@@ -145,7 +145,7 @@ class ProviderChoiceTest {
                 .extracting(RpcPlan.Candidate::version, RpcPlan.Candidate::fits)
                 .containsExactly(tuple("2", false), tuple("1", true));
         assertThat(plan.candidates().get("c")).isEmpty();
-        assertThat(bench.events).isEmpty();
+        assertThat(fixture.events).isEmpty();
     }
 
     @Test
@@ -159,10 +159,10 @@ class ProviderChoiceTest {
         provide(total, "x");
         provide(total, "y");
         provide(FunctionSpec.named("prices.total").version("2"), "z");
-        assertThat(bench.client.functions("prices.*"))
+        assertThat(fixture.client.functions("prices.*"))
                 .extracting(FunctionInfo::version)
                 .containsExactly("1", "2");
-        assertThat(bench.client.functions("prices.*").get(0))
+        assertThat(fixture.client.functions("prices.*").get(0))
                 .isEqualTo(
                         new FunctionInfo(
                                 "prices.total",
@@ -175,14 +175,14 @@ class ProviderChoiceTest {
                                 Map.of("items", "what is bought"),
                                 "the price",
                                 List.of("n1")));
-        assertThat(bench.client.functions("mpreg.#")).hasSize(7);
-        assertThat(bench.client.functions("#")).hasSize(9);
+        assertThat(fixture.client.functions("mpreg.#")).hasSize(7);
+        assertThat(fixture.client.functions("#")).hasSize(9);
     }
 
     @Test
     void callsAreCounted() {
-        bench.run(Command.of("a", "mpreg.echo", 1), Command.of("b", "mpreg.fail"));
-        assertThat(bench.client.analytics())
+        fixture.run(Command.of("a", "mpreg.echo", 1), Command.of("b", "mpreg.fail"));
+        assertThat(fixture.client.analytics())
                 .extracting(
                         FunctionReport::function,
                         FunctionReport::calls,

@@ -20,20 +20,20 @@ import org.junit.jupiter.api.Test;
 
 class QueueEventTest {
 
-    private final RpcFixture bench = new RpcFixture(1);
+    private final RpcFixture fixture = new RpcFixture(1);
     private final QueueEngine engine =
             new QueueEngine(
                     QueueEngineSettings.defaults(),
                     RpcFixture.NODE,
-                    new Platform(bench.time, bench.time, bench.scheduler, Thread::new),
-                    bench.ulids,
-                    bench.router,
+                    new Platform(fixture.time, fixture.time, fixture.scheduler, Thread::new),
+                    fixture.ulids,
+                    fixture.router,
                     Monitor.OFF,
                     new MemoryStore());
-    private final QueueClient queues = engine.client(bench.context("app"));
+    private final QueueClient queues = engine.client(fixture.context("app"));
 
     private CompletableFuture<RpcResult> await(EventDependency event) {
-        return bench.start(
+        return fixture.start(
                 RpcRequest.of(Command.of("a", "mpreg.echo", Ref.to("order")).after(event)));
     }
 
@@ -49,11 +49,11 @@ class QueueEventTest {
                                 "order", EventDependency.Type.QUEUE_MESSAGE, "orders.enqueued"));
         queues.sendAsync("other", QueueMessage.of(1));
         queues.sendAsync("orders", QueueMessage.of(Map.of("id", 17)));
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(enqueued.join().result("a")).hasToString("{\"id\":17}");
         assertThat(whole).isNotDone();
         queues.consume("orders", Map.class, delivery -> delivery.ack());
-        bench.scheduler.drain();
+        fixture.scheduler.drain();
         assertThat(whole.join().result("a")).hasToString("{\"id\":17}");
         assertThat(field.join().result("a")).hasToString("17");
     }

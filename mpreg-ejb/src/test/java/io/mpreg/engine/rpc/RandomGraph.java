@@ -12,13 +12,12 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /**
- * A random graph of calls of {@code t.node}, and what a naive interpreter makes of it. The function
- * takes its name, how it shall behave, and everything it refers to; its value is {@code {"v": n,
- * "l": [n]}} with n = 1 + the sum of what it refers to.
+ * A random graph of calls of {@code t.node}, with the expected results from a naive interpreter.
+ * The function takes the command's name, behaviour and references. It returns {@code {"v": n, "l":
+ * [n]}}, where n is 1 plus the sum of the referenced values.
  */
 final class RandomGraph {
 
-    /** How a command behaves. */
     enum Behaviour {
         AT_ONCE,
         LATER,
@@ -54,7 +53,7 @@ final class RandomGraph {
         return "c" + i;
     }
 
-    /** The commands, in any order. */
+    /** Returns the commands in random order. */
     List<Command> commands() {
         List<Command> commands = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -70,7 +69,7 @@ final class RandomGraph {
         return commands;
     }
 
-    /** The same place, written in one of several ways. */
+    /** Returns a reference to a command in a randomly chosen notation. */
     private Object reference(int needed) {
         Ref place =
                 random.nextBoolean()
@@ -84,7 +83,7 @@ final class RandomGraph {
         };
     }
 
-    /** What a naive interpreter finds for each command. */
+    /** Returns the expected status of each command. */
     Map<String, CommandStatus> statuses() {
         Map<String, CommandStatus> statuses = new LinkedHashMap<>();
         for (int i = 0; i < size; i++) {
@@ -103,7 +102,7 @@ final class RandomGraph {
         return statuses;
     }
 
-    /** The value of each command that succeeds. */
+    /** Returns the expected value of each successful command. */
     Map<String, Long> values() {
         Map<String, CommandStatus> statuses = statuses();
         Map<String, Long> values = new LinkedHashMap<>();
@@ -119,7 +118,7 @@ final class RandomGraph {
         return values;
     }
 
-    /** The commands that nothing depends on. */
+    /** Returns the commands without dependants. */
     List<String> leaves() {
         TreeSet<Integer> needed = new TreeSet<>();
         needs.forEach(needed::addAll);

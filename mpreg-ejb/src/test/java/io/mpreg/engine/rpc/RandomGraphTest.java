@@ -44,12 +44,12 @@ class RandomGraphTest {
         for (long seed = 0; seed < 1000; seed++) {
             Random random = new Random(seed);
             int maxParallel = 1 + random.nextInt(6);
-            RpcFixture bench = new RpcFixture(seed, parallel(maxParallel));
-            NodeFunction function = new NodeFunction(bench.scheduler);
-            bench.client.register(FunctionSpec.named("t.node"), function);
+            RpcFixture fixture = new RpcFixture(seed, parallel(maxParallel));
+            NodeFunction function = new NodeFunction(fixture.scheduler);
+            fixture.client.register(FunctionSpec.named("t.node"), function);
             RandomGraph graph = new RandomGraph(random, 30, random.nextInt(25));
             RpcResult result =
-                    bench.run(
+                    fixture.run(
                             RpcRequest.of(graph.commands())
                                     .intermediate(true)
                                     .summary(true)
@@ -66,8 +66,8 @@ class RandomGraphTest {
                                     graph.statuses().values().stream()
                                             .filter(s -> s != CommandStatus.SKIPPED)
                                             .count());
-            assertThat(bench.time.pending()).as("seed %s", seed).isZero();
-            assertThat(RpcProbe.openRequests(bench.engine)).as("seed %s", seed).isZero();
+            assertThat(fixture.time.pending()).as("seed %s", seed).isZero();
+            assertThat(RpcProbe.openRequests(fixture.engine)).as("seed %s", seed).isZero();
         }
     }
 
@@ -124,36 +124,36 @@ class RandomGraphTest {
     }
 
     @Test
-    void whatIsCancelledOrOutOfTimeEndsTooAndLeavesNothing() {
-        RpcFixture bench = new RpcFixture(7);
+    void cancelledAndTimedOutRequestsLeakNothing() {
+        RpcFixture fixture = new RpcFixture(7);
         int baseline = 0;
-        NodeFunction function = new NodeFunction(bench.scheduler);
-        bench.client.register(FunctionSpec.named("t.node"), function);
-        baseline = bench.router.registered.get();
+        NodeFunction function = new NodeFunction(fixture.scheduler);
+        fixture.client.register(FunctionSpec.named("t.node"), function);
+        baseline = fixture.router.registered.get();
         for (long seed = 0; seed < 10_000; seed++) {
             Random random = new Random(seed);
             RandomGraph graph = new RandomGraph(random, 8, 10);
             List<Command> commands = RandomWaits.added(random, graph.commands());
             CompletableFuture<RpcResult> result =
-                    bench.client
+                    fixture.client
                             .executeAsync(
                                     RpcRequest.of(commands)
                                             .requestId("r" + seed)
                                             .timeout(Duration.ofSeconds(5)))
                             .toCompletableFuture();
             for (int i = random.nextInt(12); i > 0; i--) {
-                bench.scheduler.step();
+                fixture.scheduler.step();
             }
-            RandomWaits.disturb(random, bench, "r" + seed);
-            bench.scheduler.drain();
-            bench.advance(Duration.ofSeconds(6));
+            RandomWaits.disturb(random, fixture, "r" + seed);
+            fixture.scheduler.drain();
+            fixture.advance(Duration.ofSeconds(6));
             assertThat(result).as("seed %s", seed).isDone();
             assertThat(result.join().outcomes()).as("seed %s", seed).hasSize(graph.size);
-            assertThat(bench.router.registered.get()).as("seed %s", seed).isEqualTo(baseline);
-            assertThat(RpcProbe.awaitedEvents(bench.engine)).as("seed %s", seed).isZero();
-            assertThat(RpcProbe.openRequests(bench.engine)).as("seed %s", seed).isZero();
-            assertThat(bench.time.pending()).as("seed %s", seed).isZero();
-            bench.events.clear();
+            assertThat(fixture.router.registered.get()).as("seed %s", seed).isEqualTo(baseline);
+            assertThat(RpcProbe.awaitedEvents(fixture.engine)).as("seed %s", seed).isZero();
+            assertThat(RpcProbe.openRequests(fixture.engine)).as("seed %s", seed).isZero();
+            assertThat(fixture.time.pending()).as("seed %s", seed).isZero();
+            fixture.events.clear();
             function.runs.clear();
         }
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/** Waits for events at random, and events that come at random. */
+/** Random event dependencies and random events. */
 final class RandomWaits {
 
     private RandomWaits() {}
@@ -31,7 +31,7 @@ final class RandomWaits {
         return waiting;
     }
 
-    /** The topics on which events of each kind come. */
+    /** Topics for each type of event. */
     private static final List<String> TOPICS =
             List.of(
                     "events.0",
@@ -86,16 +86,16 @@ final class RandomWaits {
                         + "}";
     }
 
-    /** Lets something happen while requests run. */
-    static void disturb(Random random, RpcFixture bench, String requestId) {
+    /** Randomly cancels, advances time, runs tasks or publishes events. */
+    static void disturb(Random random, RpcFixture fixture, String requestId) {
         for (int i = random.nextInt(4); i > 0; i--) {
             switch (random.nextInt(4)) {
-                case 0 -> bench.client.cancel(requestId);
-                case 1 -> bench.time.advance(Duration.ofMillis(random.nextInt(3000)));
-                case 2 -> bench.scheduler.step();
+                case 0 -> fixture.client.cancel(requestId);
+                case 1 -> fixture.time.advance(Duration.ofMillis(random.nextInt(3000)));
+                case 2 -> fixture.scheduler.step();
                 default ->
                         publish(
-                                bench,
+                                fixture,
                                 TOPICS.get(random.nextInt(TOPICS.size())),
                                 body(random),
                                 Headers.NONE);
@@ -103,11 +103,11 @@ final class RandomWaits {
         }
     }
 
-    static void publish(RpcFixture bench, String topic, String json, Headers headers) {
+    static void publish(RpcFixture fixture, String topic, String json, Headers headers) {
         TopicName name = TopicName.of(topic);
-        bench.router.dispatch(
+        fixture.router.dispatch(
                 new UnifiedMessage(
-                        bench.ulids.next(),
+                        fixture.ulids.next(),
                         name,
                         name.isControl() ? MessageKind.CONTROL : MessageKind.PUBSUB,
                         Guarantee.FIRE_AND_FORGET,
@@ -115,7 +115,7 @@ final class RandomWaits {
                         Payload.json(json),
                         headers,
                         Provenance.local(MpregSystem.PUBSUB, "c1"),
-                        bench.time.millis(),
+                        fixture.time.millis(),
                         UnifiedMessage.NO_DEADLINE));
     }
 }

@@ -33,8 +33,8 @@ public final class RpcFixture {
 
     public final VirtualTime time = new VirtualTime();
 
-    /** How often somebody asked for the date: whoever makes an id or a message does. */
-    public final AtomicInteger datesAsked = new AtomicInteger();
+    /** The number of wall clock reads; creating an id or a message takes one. */
+    public final AtomicInteger wallClockReads = new AtomicInteger();
 
     public final SeededScheduler scheduler;
     public final CountingRouter router = new CountingRouter(new UnifiedRouter(NODE));
@@ -70,7 +70,7 @@ public final class RpcFixture {
 
             @Override
             public long millis() {
-                datesAsked.incrementAndGet();
+                wallClockReads.incrementAndGet();
                 return time.millis();
             }
         };
@@ -102,20 +102,20 @@ public final class RpcFixture {
         return engine.client(context(application));
     }
 
-    /** Starts a request and runs what can run without time passing. */
+    /** Starts a request and runs all tasks that are due. */
     public CompletableFuture<RpcResult> start(RpcRequest request) {
         CompletableFuture<RpcResult> result = client.executeAsync(request).toCompletableFuture();
         scheduler.drain();
         return result;
     }
 
-    /** Publishes a message, and runs what can run then. */
+    /** Publishes a message and runs all tasks that are due. */
     public void publish(String topic, String json, Headers headers) {
         RandomWaits.publish(this, topic, json, headers);
         scheduler.drain();
     }
 
-    /** Lets time pass, and runs what can run then. */
+    /** Advances time and runs all tasks that are due. */
     public void advance(Duration duration) {
         time.advance(duration);
         scheduler.drain();

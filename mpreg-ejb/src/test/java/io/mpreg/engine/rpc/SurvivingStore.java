@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A store that outlives its queue engine: the next one finds what this one had. */
+/** A queue store whose content survives a restart of its engine. */
 public final class SurvivingStore implements QueueStore {
 
     private final Map<Integer, StoredQueue> queues = new LinkedHashMap<>();
@@ -21,7 +21,7 @@ public final class SurvivingStore implements QueueStore {
     private long refs;
     private boolean dead;
 
-    /** The process dies: what it still does reaches nothing. */
+    /** Returns the store for the next start, and ignores further writes to this one. */
     public SurvivingStore crash() {
         dead = true;
         SurvivingStore next = new SurvivingStore();

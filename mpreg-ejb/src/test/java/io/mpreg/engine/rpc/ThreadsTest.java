@@ -100,7 +100,7 @@ class ThreadsTest {
     }
 
     @Test
-    void whatAFunctionCallsAndWaitsForIsNotLeftToItsOwnThread() throws Exception {
+    void aNestedBlockingCallRunsOnAnotherThread() throws Exception {
         ExecutorService two = Executors.newFixedThreadPool(2);
         try {
             RpcClient pooled = client(two);
@@ -148,6 +148,9 @@ class ThreadsTest {
     @Test
     void timersRunNeitherFunctionsNorCallbacks() throws Exception {
         client.register(FunctionSpec.named("where"), call -> Thread.currentThread().getName());
+        // Holds the executor until the callback is attached, so that it cannot run on this thread.
+        CompletableFuture<Void> attached = new CompletableFuture<>();
+        own.execute(attached::join);
         CompletableFuture<String> thread =
                 client.executeAsync(
                                 RpcRequest.of(
@@ -156,7 +159,8 @@ class ThreadsTest {
                                         .timeout(Duration.ofMillis(5)))
                         .thenApply(result -> Thread.currentThread().getName())
                         .toCompletableFuture();
-        assertThat(thread.get(20, TimeUnit.SECONDS)).isIn("own", "main");
+        attached.complete(null);
+        assertThat(thread.get(20, TimeUnit.SECONDS)).isEqualTo("own");
         assertThat(client.call("where")).hasToString("\"own\"");
     }
 
@@ -199,7 +203,7 @@ class ThreadsTest {
     }
 
     @Test
-    void aCallerWhoseThreadsAreGoneIsTold() throws Exception {
+    void aCallerWithAStoppedExecutorGetsAnError() throws Exception {
         own.shutdownNow();
         CompletableFuture<Throwable> error =
                 client.callAsync("mpreg.echo", 1)
@@ -212,7 +216,7 @@ class ThreadsTest {
     }
 
     @Test
-    void timesWithoutEndAreCutDown() {
+    void infiniteTimeoutsAreCapped() {
         Duration forEver = Duration.ofSeconds(Long.MAX_VALUE);
         RpcResult result =
                 client.execute(

@@ -17,10 +17,10 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds out whether a message is the event that is waited for, and its value. */
+/** The filter of an awaited event: it matches messages and extracts the event's value. */
 final class EventMatcher {
 
-    /** Events of a cache that are no change. */
+    /** Cache events that do not change an entry. */
     private static final Set<String> READS = Set.of("hit", "miss");
 
     private final EventPlan plan;
@@ -29,7 +29,7 @@ final class EventMatcher {
         this.plan = plan;
     }
 
-    /** Whether the message counts. */
+    /** Returns whether a message passes the header filter, entry pattern and conditions. */
     boolean matches(UnifiedMessage message) {
         if (!message.headers().contains(plan.spec().filter())) {
             return false;
@@ -55,18 +55,18 @@ final class EventMatcher {
         return true;
     }
 
-    /** The value of the event. */
+    /** Extracts the event's value from a matching message. */
     Payload value(UnifiedMessage message) throws ValuePath.Missing {
         return whole(view(message)).at(plan.field());
     }
 
-    /** The message as whoever waits may see it. */
+    /** Returns the message without the data that the waiting caller may not see. */
     private UnifiedMessage view(UnifiedMessage message) {
         Caller viewer = plan.viewer();
         return viewer.mayLook() ? message : ControlView.of(message, viewer.principal());
     }
 
-    /** The event's value before a field is picked: what the message is about. */
+    /** Returns the event's whole value, before a field is selected. */
     private LazyJson whole(UnifiedMessage message) throws ValuePath.Missing {
         LazyJson body = new LazyJson(message.payload());
         String inner =
@@ -101,7 +101,7 @@ final class EventMatcher {
             }
             return pattern.matches(TopicName.of(entry.toString()));
         } catch (ValuePath.Missing | MpregRequestException e) {
-            // A message that names no entry is not about one.
+            // A message without a valid region and key matches no entry.
             return false;
         }
     }

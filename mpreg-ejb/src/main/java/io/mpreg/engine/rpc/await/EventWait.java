@@ -22,18 +22,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A subscription of a command to an event that it waits for.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
-public final class EventWait implements RouteReceiver {
+final class EventWait implements RouteReceiver {
 
-    /** The bytes with which a batch is full whatever its count; so it is when memory runs out. */
+    /**
+     * The size at which a batch is complete regardless of its count. It also completes when memory
+     * runs out.
+     */
     private static final long MAX_BATCH_BYTES = 4 << 20;
 
     private final RpcHost host;
     private final EventPlan plan;
     private final EventWaitRegistry registry;
     private final EventWaits.Listener listener;
-    private final EventMatcher reader;
+    private final EventMatcher matcher;
     private final String id;
     private final List<Object> batch = new ArrayList<>(1);
     private Timers.@Nullable Timer timeout;
@@ -42,12 +45,16 @@ public final class EventWait implements RouteReceiver {
     private boolean taken;
     private boolean closed;
 
-    EventWait(RpcHost host, EventPlan plan, EventWaitRegistry desk, EventWaits.Listener listener) {
+    EventWait(
+            RpcHost host,
+            EventPlan plan,
+            EventWaitRegistry registry,
+            EventWaits.Listener listener) {
         this.host = host;
         this.plan = plan;
-        this.registry = desk;
+        this.registry = registry;
         this.listener = listener;
-        this.reader = new EventMatcher(plan);
+        this.matcher = new EventMatcher(plan);
         this.id = "wait-" + host.ulids().next();
     }
 
@@ -84,10 +91,10 @@ public final class EventWait implements RouteReceiver {
     public void accept(UnifiedMessage message) {
         Payload value;
         try {
-            if (!reader.matches(message)) {
+            if (!matcher.matches(message)) {
                 return;
             }
-            value = reader.value(message);
+            value = matcher.value(message);
         } catch (ValuePath.Missing e) {
             unreadable(e);
             return;
@@ -108,7 +115,7 @@ public final class EventWait implements RouteReceiver {
                             ErrorCode.UNRESOLVABLE_REFERENCE,
                             "the event '"
                                     + plan.name()
-                                    + "' came without the field '"
+                                    + "' arrived without the field '"
                                     + plan.field()
                                     + "': "
                                     + reason.getMessage()));
@@ -124,7 +131,7 @@ public final class EventWait implements RouteReceiver {
         return true;
     }
 
-    /** Hands over a value that was taken, after the delay. */
+    /** Delivers the event's value after the configured delay. */
     private void delayed(Payload value) {
         Duration delay = RpcSettings.bounded(plan.spec().delay());
         if (delay.isZero()) {
@@ -190,12 +197,12 @@ public final class EventWait implements RouteReceiver {
                                     + plan.pattern()
                                     + "' that command '"
                                     + plan.commandName()
-                                    + "' needs did not come within "
+                                    + "' needs did not arrive within "
                                     + plan.timeout()));
         }
     }
 
-    /** Waits no longer. */
+    /** Unsubscribes, cancels the timers and releases the batch's memory. */
     void close() {
         synchronized (this) {
             if (closed) {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Keeps account of the events that commands of this node wait for.
+ * The node-wide count and limit of awaited events.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class EventWaitRegistry {
 
@@ -23,9 +23,9 @@ public final class EventWaitRegistry {
     }
 
     /**
-     * Admits the events of one request; they are waited for once they are opened.
+     * Reserves capacity for the events of one request. Waiting starts with {@link EventWaits#open}.
      *
-     * @throws MpregLimitException if that were too many
+     * @throws MpregLimitException if the node's limit would be exceeded
      */
     public EventWaits reserve(List<EventPlan> events, EventWaits.Listener listener) {
         int limit = host.settings().maxEventWaits();
@@ -53,12 +53,14 @@ public final class EventWaitRegistry {
         }
     }
 
-    /** Tells the end of every command from now on, as if one was always waited for. */
+    /**
+     * Makes {@link #commandsAwaited} true from now on, so that every command's end is published.
+     */
     public void publishCommandEnds() {
         commands.incrementAndGet();
     }
 
-    /** Whether somebody waits for the ends of commands of other requests. */
+    /** Returns whether any command waits for the end of another request's command. */
     public boolean commandsAwaited() {
         return commands.get() > 0;
     }

@@ -8,25 +8,25 @@ import java.util.List;
 /**
  * The events that one request waits for.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @param waits one per event
  */
 public record EventWaits(List<EventWait> waits) {
 
-    /** Hears what becomes of the events, each once; on any thread. */
+    /** The receiver of awaited events; called at most once per event, on any thread. */
     public interface Listener {
         void arrived(EventPlan event, Payload value);
 
         void failed(EventPlan event, CommandEnd outcome);
     }
 
-    /** Waits from now on. */
+    /** Starts waiting for all events. */
     public void open() {
         waits.forEach(EventWait::open);
     }
 
-    /** Waits for nothing any more. */
+    /** Stops waiting for all events. */
     public void close() {
         waits.forEach(EventWait::close);
     }

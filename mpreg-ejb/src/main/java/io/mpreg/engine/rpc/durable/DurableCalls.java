@@ -9,20 +9,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs requests that outlive the node: each is kept on stable storage until its result is.
+ * Durable requests, which survive a restart. Each stays in storage until its result is stored.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public interface DurableCalls extends AutoCloseable {
 
-    /** Those of a node that has no queues. */
+    /** The implementation for a node without queues, which refuses durable requests. */
     DurableCalls NONE =
             new DurableCalls() {
                 @Override
                 public CompletableFuture<String> submit(
                         RpcRequest request,
                         ClientContext caller,
-                        Optional<ResultPublication> onward) {
+                        Optional<ResultPublication> publication) {
                     throw none();
                 }
 
@@ -48,32 +48,32 @@ public interface DurableCalls extends AutoCloseable {
                 private MpregException none() {
                     return MpregException.of(
                             ErrorCode.UNAVAILABLE,
-                            "this node has no queues, which keep requests that outlive it; use"
+                            "this node has no queues, which durable requests need; use"
                                     + " FIRE_AND_FORGET");
                 }
             };
 
     /**
-     * Keeps a request; it runs whatever happens once the future has its id.
+     * Stores a request. Once the future yields the id, the request will run even after a crash.
      *
-     * @param onward where the value of its command is published before it has ended
+     * @param publication the publication of the command's value, made before the request ends
      */
     CompletableFuture<String> submit(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> onward);
+            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication);
 
     /**
-     * The same, with the result; when the request's time is over, the future fails and the request
-     * goes on.
+     * Stores a request and yields its result. After the request's timeout the future fails, but the
+     * request continues.
      */
     CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller);
 
-    /** What became of a request; empty if it has not ended, or is not known. */
+    /** Returns the result of a request; empty if the request is unknown or has not ended. */
     Optional<RpcResult> result(String requestId, ClientContext caller);
 
-    /** Ends a request as cancelled; false if none is open with that id. */
+    /** Cancels a request; returns false if no open request has that id. */
     boolean cancel(String requestId);
 
-    /** Leaves what is open for the next start. */
+    /** Stops running requests; open requests resume at the next start. */
     @Override
     void close();
 }

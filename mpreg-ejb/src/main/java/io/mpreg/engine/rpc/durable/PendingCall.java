@@ -8,21 +8,21 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kept request that has no result yet, as long as the node knows of it.
+ * The in-memory state of a durable request that has no result yet.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class PendingCall {
 
-    /** What to do with a delivery of the request. */
+    /** The action to take for a delivery of the request. */
     enum Action {
-        /** Run it. */
+        /** Run the request. */
         RUN,
-        /** It runs; the delivery is its latest and is settled with it. */
+        /** The request is running; this redelivery is settled when it ends. */
         ALREADY_RUNNING,
-        /** It is kept twice; this one is not needed. */
+        /** The request was stored twice; discard this copy. */
         DUPLICATE,
-        /** It was cancelled; the delivery is settled with its result. */
+        /** The request was cancelled; store that result and acknowledge the delivery. */
         CANCELLED
     }
 
@@ -40,12 +40,12 @@ final class PendingCall {
         this.call = call;
     }
 
-    /** The request; only its outline while it waits in the queue. */
+    /** Returns the request, without arguments while it waits in the queue. */
     StoredCall call() {
         return call;
     }
 
-    /** The level of each command, by its name; null if nobody has worked it out. */
+    /** Returns the level of each command by name; null if not yet computed. */
     @Nullable Map<String, Integer> levels() {
         return levels;
     }
@@ -54,27 +54,27 @@ final class PendingCall {
         levels = known;
     }
 
-    /** Leaves the arguments to the queue, unless the request is about to run. */
+    /** Frees the arguments, which the queue still has, unless the request is about to run. */
     synchronized void dropArguments() {
         if (delivery == null && levels != null) {
             call = call.outline();
         }
     }
 
-    /** Completes with the request's id when it is kept. */
+    /** Returns a future that yields the request's id once the request is stored. */
     CompletableFuture<String> stored() {
         return stored;
     }
 
-    /** Completes with the result when that is kept. */
+    /** Returns a future that yields the result once the result is stored. */
     CompletableFuture<Payload> ended() {
         return ended;
     }
 
     /**
-     * Takes a delivery of the request.
+     * Records a delivery and returns the action to take.
      *
-     * @param whole the request that it brings
+     * @param whole the delivered request, including its arguments
      */
     synchronized Action delivered(Delivery<Payload> next, StoredCall whole) {
         if (delivery != null) {
@@ -93,18 +93,18 @@ final class PendingCall {
         return Action.RUN;
     }
 
-    /** Notes what runs; true if it is to be cancelled at once. */
+    /** Records the running request; returns true if it must be cancelled at once. */
     synchronized boolean started(OpenRequest started) {
         execution = started;
         return cancelled;
     }
 
-    /** The delivery that is to be settled with the result, if there is one. */
+    /** Returns the unsettled delivery, if any. */
     synchronized @Nullable Delivery<Payload> delivery() {
         return delivery;
     }
 
-    /** The delivery that is to be settled now; none if the request does not run. */
+    /** Removes and returns the delivery to settle; null if the request is not running. */
     synchronized @Nullable Delivery<Payload> release() {
         Delivery<Payload> latest = delivery;
         delivery = null;
@@ -112,7 +112,10 @@ final class PendingCall {
         return latest;
     }
 
-    /** Wants it cancelled; true for the first one, if it neither runs nor is about to. */
+    /**
+     * Cancels the request. Returns true if the caller must store the cancelled result: this is the
+     * first cancellation, and no delivery is in flight.
+     */
     boolean cancel(String reason) {
         OpenRequest running;
         synchronized (this) {
@@ -131,7 +134,7 @@ final class PendingCall {
         return tries;
     }
 
-    /** Why it did not end yet, for people. */
+    /** Returns the reason why the request was last postponed, for error messages. */
     String delayReason() {
         return delayReason;
     }

@@ -32,21 +32,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps requests in one durable queue until their results are in another.
+ * Durable requests on two queues: a request stays in the first until its result is in the second.
  *
- * <p>The queues are the truth; what is in memory here makes it faster and brings results to those
- * who wait for them.
+ * <p>The queues are the source of truth. The in-memory state only speeds up lookups and passes
+ * results to waiting callers.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueuedCalls implements DurableCalls {
 
     static final String QUEUE = "mpreg.rpc.calls";
 
-    /** So that an outcome that says what was late comes first. */
+    /**
+     * Extra waiting time, so that the request's own, more specific timeout outcome arrives first.
+     */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    /** More than there can be in the longest life of a request: it ends by time, not by tries. */
+    /**
+     * More retries than fit into the maximum lifetime, so that only the lifetime ends a request.
+     */
     private static final int MAX_RETRIES = 32_000;
 
     private static final Duration ACK_TIMEOUT = Duration.ofMinutes(5);
@@ -56,9 +60,9 @@ public final class QueuedCalls implements DurableCalls {
     private final QueueClient queues;
     private final QueueVisitor visitor;
     private final DurableSettings settings;
-    private final ResultStore shelf;
-    private final StoredCallRunner runs;
-    private final Map<String, PendingCall> tickets = new ConcurrentHashMap<>();
+    private final ResultStore results;
+    private final StoredCallRunner runner;
+    private final Map<String, PendingCall> pendingCalls = new ConcurrentHashMap<>();
     private volatile @Nullable Consumer consumer;
     private volatile boolean closed;
 
@@ -67,19 +71,24 @@ public final class QueuedCalls implements DurableCalls {
             OpenRequests requests,
             QueueClient queues,
             QueueVisitor visitor,
-            ResultPublication.Publisher topics,
+            ResultPublication.Publisher publisher,
             ClientContext own) {
         this.host = host;
         this.requests = requests;
         this.queues = queues;
         this.visitor = visitor;
         this.settings = host.settings().durable();
-        this.shelf =
+        this.results =
                 new ResultStore(queues, visitor, settings, host.platform().clock(), host.memory());
-        this.runs = new StoredCallRunner(host, requests, settings, shelf, tickets, topics, own);
+        this.runner =
+                new StoredCallRunner(
+                        host, requests, settings, results, pendingCalls, publisher, own);
     }
 
-    /** Takes up what earlier runs of the node left. A node that keeps no requests has no queues. */
+    /**
+     * Resumes requests stored before a restart. The queues exist only after the first durable
+     * request.
+     */
     public QueuedCalls open() {
         if (queues.info(QUEUE).isPresent()) {
             begin();
@@ -97,41 +106,41 @@ public final class QueuedCalls implements DurableCalls {
                         .maxRetries(MAX_RETRIES)
                         .ackTimeout(ACK_TIMEOUT)
                         .build());
-        shelf.open();
+        results.open();
         consumer =
                 queues.<Payload>consume(
                         ConsumerSpec.of(QUEUE).prefetch(settings.parallel()),
                         Payload.class,
-                        runs::take);
+                        runner::take);
     }
 
     @Override
     public CompletableFuture<String> submit(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> onward) {
+            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         requests.withinDeadline(request);
-        return accept(request, caller, onward).stored().copy();
+        return accept(request, caller, publication).stored().copy();
     }
 
     @Override
     public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
         Duration time = host.settings().timeoutOf(requests.withinDeadline(request));
-        PendingCall ticket = accept(request, caller, Optional.empty());
+        PendingCall pending = accept(request, caller, Optional.empty());
         CompletableFuture<RpcResult> result =
-                ticket.stored()
-                        .thenCompose(id -> ticket.ended())
+                pending.stored()
+                        .thenCompose(id -> pending.ended())
                         .thenApplyAsync(
                                 payload -> read(payload, caller), host.platform().workers());
         Timers.Timer timer =
                 host.platform()
                         .timers()
-                        .schedule(time.plus(GRACE), () -> late(result, ticket, time));
+                        .schedule(time.plus(GRACE), () -> late(result, pending, time));
         result.whenComplete((value, error) -> timer.cancel());
         return result;
     }
 
     private static void late(
-            CompletableFuture<RpcResult> result, PendingCall ticket, Duration time) {
-        String id = ticket.call().requestId();
+            CompletableFuture<RpcResult> result, PendingCall pending, Duration time) {
+        String id = pending.call().requestId();
         result.completeExceptionally(
                 MpregException.of(
                         ErrorCode.CALL_TIMED_OUT,
@@ -139,15 +148,15 @@ public final class QueuedCalls implements DurableCalls {
                                 + id
                                 + "' did not end within "
                                 + time
-                                + (ticket.delayReason().isEmpty()
+                                + (pending.delayReason().isEmpty()
                                         ? ""
-                                        : "; " + ticket.delayReason())
-                                + "; it goes on, its result will be found by its id",
+                                        : "; " + pending.delayReason())
+                                + "; it continues; fetch its result by id",
                         Map.of("requestId", id)));
     }
 
     private PendingCall accept(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> onward) {
+            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         if (closed) {
             throw OpenRequests.stopping();
         }
@@ -161,18 +170,18 @@ public final class QueuedCalls implements DurableCalls {
                         RequestIdentity.of(request, caller.caller().principal(), host.ulids()),
                         caller,
                         host.platform().clock().millis(),
-                        onward);
+                        publication);
         PendingCall fresh = new PendingCall(call);
         fresh.levels(graph.levelsByName());
-        PendingCall known = tickets.putIfAbsent(call.requestId(), fresh);
+        PendingCall known = pendingCalls.putIfAbsent(call.requestId(), fresh);
         if (known != null) {
             requireSameDigest(call, known.call().digest());
             return known;
         }
-        Optional<String> shelved = shelf.digest(call.requestId());
-        if (shelved.isPresent()) {
-            tickets.remove(call.requestId(), fresh);
-            requireSameDigest(call, shelved.get());
+        Optional<String> storedDigest = results.digest(call.requestId());
+        if (storedDigest.isPresent()) {
+            pendingCalls.remove(call.requestId(), fresh);
+            requireSameDigest(call, storedDigest.get());
             return ended(fresh);
         }
         store(fresh);
@@ -183,29 +192,30 @@ public final class QueuedCalls implements DurableCalls {
         if (!call.digest().equals(digest)) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
-                    "another request was handed over under the id '" + call.requestId() + "'",
+                    "another request was submitted with the id '" + call.requestId() + "'",
                     Map.of("requestId", call.requestId()));
         }
     }
 
-    /** A ticket of a request that has its result already. */
-    private PendingCall ended(PendingCall ticket) {
-        String id = ticket.call().requestId();
-        ticket.stored().complete(id);
-        CompletableFuture.supplyAsync(() -> shelf.find(id).orElseThrow(), host.platform().workers())
+    /** Completes a pending call from the result that is already stored. */
+    private PendingCall ended(PendingCall pending) {
+        String id = pending.call().requestId();
+        pending.stored().complete(id);
+        CompletableFuture.supplyAsync(
+                        () -> results.find(id).orElseThrow(), host.platform().workers())
                 .whenComplete(
                         (payload, error) -> {
                             if (error == null) {
-                                ticket.ended().complete(payload);
+                                pending.ended().complete(payload);
                             } else {
-                                ticket.ended().completeExceptionally(RequestFailures.typed(error));
+                                pending.ended().completeExceptionally(RequestFailures.typed(error));
                             }
                         });
-        return ticket;
+        return pending;
     }
 
-    private void store(PendingCall ticket) {
-        StoredCall call = ticket.call();
+    private void store(PendingCall pending) {
+        StoredCall call = pending.call();
         queues.sendAsync(
                         QUEUE,
                         QueueMessage.of(call.payload())
@@ -214,12 +224,13 @@ public final class QueuedCalls implements DurableCalls {
                 .whenComplete(
                         (receipt, error) -> {
                             if (error != null) {
-                                tickets.remove(call.requestId(), ticket);
-                                ticket.stored().completeExceptionally(RequestFailures.typed(error));
+                                pendingCalls.remove(call.requestId(), pending);
+                                pending.stored()
+                                        .completeExceptionally(RequestFailures.typed(error));
                             } else {
-                                ticket.dropArguments();
+                                pending.dropArguments();
                                 record(call);
-                                ticket.stored().complete(call.requestId());
+                                pending.stored().complete(call.requestId());
                             }
                         });
     }
@@ -246,7 +257,7 @@ public final class QueuedCalls implements DurableCalls {
         if (consumer == null) {
             return Optional.empty();
         }
-        return shelf.find(requestId).map(payload -> read(payload, caller));
+        return results.find(requestId).map(payload -> read(payload, caller));
     }
 
     private static RpcResult read(Payload payload, ClientContext caller) {
@@ -258,27 +269,27 @@ public final class QueuedCalls implements DurableCalls {
         if (consumer == null) {
             return false;
         }
-        PendingCall ticket = tickets.get(requestId);
-        if (ticket == null) {
+        PendingCall pending = pendingCalls.get(requestId);
+        if (pending == null) {
             Optional<StoredCall> waiting = waiting(requestId);
-            if (waiting.isEmpty() || shelf.digest(requestId).isPresent()) {
+            if (waiting.isEmpty() || results.digest(requestId).isPresent()) {
                 return false;
             }
-            ticket = tickets.computeIfAbsent(requestId, id -> new PendingCall(waiting.get()));
+            pending = pendingCalls.computeIfAbsent(requestId, id -> new PendingCall(waiting.get()));
         }
-        if (ticket.cancel("the request was cancelled")) {
-            runs.storeCancelled(ticket);
+        if (pending.cancel("the request was cancelled")) {
+            runner.storeCancelled(pending);
         }
         return true;
     }
 
-    /** A request that waits in the queue since an earlier run of the node. */
+    /** Finds a request that has been in the queue since before a restart. */
     private Optional<StoredCall> waiting(String requestId) {
         long kept =
                 queues.info(QUEUE)
                         .map(info -> info.stats().depth() + info.stats().inFlight())
                         .orElse(0L);
-        if (kept <= tickets.size()) {
+        if (kept <= pendingCalls.size()) {
             return Optional.empty();
         }
         return ResultStore.first(visitor, QUEUE, StoredCallRunner.REQUEST, requestId)
@@ -292,11 +303,11 @@ public final class QueuedCalls implements DurableCalls {
             closed = true;
             open = consumer;
         }
-        runs.close();
+        runner.close();
         if (open != null) {
             open.close();
         }
         MpregException stopping = OpenRequests.stopping();
-        tickets.values().forEach(ticket -> ticket.ended().completeExceptionally(stopping));
+        pendingCalls.values().forEach(pending -> pending.ended().completeExceptionally(stopping));
     }
 }

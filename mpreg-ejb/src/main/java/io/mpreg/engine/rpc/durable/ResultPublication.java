@@ -12,16 +12,16 @@ import io.mpreg.engine.rpc.provider.FunctionOffer;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The publication of what a function returns that a topic has called.
+ * The publication of a value that a topic-triggered function returned.
  *
- * @param topic where it is published
- * @param guarantee how far it is kept
- * @param messageId its id, the same for every run of the call
- * @param by who provides the function, and publishes
+ * @param topic the destination
+ * @param guarantee the delivery guarantee
+ * @param messageId the message id, identical for every run of the call
+ * @param by the function's provider, who acts as publisher
  */
 public record ResultPublication(String topic, Guarantee guarantee, Ulid messageId, Caller by) {
 
-    /** The publication of what a function returns for a message. */
+    /** Creates the publication for the call that a message triggers. */
     public static ResultPublication of(
             FunctionOffer offer, String topic, UnifiedMessage message, Caller by) {
         return new ResultPublication(
@@ -33,7 +33,9 @@ public record ResultPublication(String topic, Guarantee guarantee, Ulid messageI
                 by);
     }
 
-    /* Another id of the same time, so that neither message is a duplicate of the other. */
+    /*
+     * Keeps the timestamp but changes the id, so that the result is not deduplicated against its trigger.
+     */
     private static Ulid derived(Ulid id, String function) {
         return new Ulid(id.high(), id.low() ^ (function.hashCode() * 0x9E3779B97F4A7C15L | 1));
     }
@@ -44,7 +46,7 @@ public record ResultPublication(String topic, Guarantee guarantee, Ulid messageI
                 .messageId(messageId);
     }
 
-    /** A publication of the value of a call, by the provider of its function. */
+    /** Creates a publication of a call's value on behalf of the function's provider. */
     public static Publication publication(
             String topic, Payload value, String correlationId, Caller provider) {
         Publication plain = Publication.on(topic).payload(value).correlationId(correlationId);
@@ -53,7 +55,7 @@ public record ResultPublication(String topic, Guarantee guarantee, Ulid messageI
                 : plain.header(Headers.PRINCIPAL, provider.principal());
     }
 
-    /** Whether a function has returned nothing, which is not published. */
+    /** Returns whether a value is JSON null, which is not published. */
     public static boolean isNothing(Payload value) {
         return value.isJson()
                 && value.sizeBound() == Payload.NULL.size()

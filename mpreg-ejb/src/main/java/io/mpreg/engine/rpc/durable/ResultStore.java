@@ -21,10 +21,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of kept requests, in a durable queue that nobody consumes: they go with their time.
- * Which ids it has is known; of the results themselves the latest used are in memory.
+ * The results of durable requests. They stay in a durable queue without consumers until they
+ * expire. Memory holds an index of all ids and the most recently used results.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class ResultStore {
 
@@ -58,7 +58,7 @@ final class ResultStore {
         this.account = memory.account("rpc results", this::reclaim);
     }
 
-    /** Finds out what is there from earlier runs of the node. */
+    /** Creates the queue if necessary and indexes the results in it. */
     void open() {
         queues.create(
                 QueueSpec.builder(QUEUE)
@@ -85,7 +85,7 @@ final class ResultStore {
         index.put(requestId, new IndexEntry(digest, since));
     }
 
-    /** The digest of the request whose result is there. */
+    /** Returns the request's digest if its result is stored. */
     synchronized Optional<String> digest(String requestId) {
         long oldest = clock.millis() - Deadlines.millis(settings.resultTime());
         Iterator<Map.Entry<String, IndexEntry>> entries = index.entrySet().iterator();
@@ -100,7 +100,7 @@ final class ResultStore {
         return Optional.ofNullable(index.get(requestId)).map(IndexEntry::digest);
     }
 
-    /** Keeps a result; it is safe when the stage completes. */
+    /** Stores a result; it is durable when the stage completes. */
     CompletionStage<SendReceipt> put(StoredCall call, Payload result) {
         String id = call.requestId();
         return queues.sendAsync(
@@ -119,7 +119,7 @@ final class ResultStore {
                         });
     }
 
-    /** The result of a request, from memory or the queue. */
+    /** Finds the result of a request in memory or in the queue. */
     Optional<Payload> find(String requestId) {
         if (digest(requestId).isEmpty()) {
             return Optional.empty();
@@ -137,7 +137,7 @@ final class ResultStore {
         return read;
     }
 
-    /** The first message of a queue that has a header of that value. */
+    /** Finds the first message of a queue with the given header value. */
     static Optional<Payload> first(
             QueueVisitor visitor, String queue, String header, String value) {
         AtomicReference<@Nullable Payload> found = new AtomicReference<>();
@@ -167,9 +167,9 @@ final class ResultStore {
         shrink(Math.max(0, bytes - wanted));
     }
 
-    private void shrink(long most) {
+    private void shrink(long limit) {
         Iterator<Payload> leastUsed = cache.values().iterator();
-        while (bytes > most && leastUsed.hasNext()) {
+        while (bytes > limit && leastUsed.hasNext()) {
             release(leastUsed.next());
             leastUsed.remove();
         }

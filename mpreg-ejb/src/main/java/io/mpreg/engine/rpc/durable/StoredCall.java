@@ -24,14 +24,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request as it is kept.
+ * The stored form of a durable request.
  *
- * @param request the request, its ids filled in, its arguments encoded
- * @param caller who asked
- * @param since when it was accepted, in milliseconds since the epoch
- * @param digest the same for the same commands
- * @param publication where the value of its one command is published
- * @param payload all of this
+ * @param request the request with its ids assigned and its arguments encoded
+ * @param caller the submitter
+ * @param since the time of acceptance, in milliseconds since the epoch
+ * @param digest the SHA-256 of the commands
+ * @param publication the publication of its single command's value
+ * @param payload the encoding of the other components
  */
 record StoredCall(
         RpcRequest request,
@@ -46,7 +46,7 @@ record StoredCall(
             RequestIdentity identity,
             ClientContext by,
             long now,
-            Optional<ResultPublication> onward) {
+            Optional<ResultPublication> publication) {
         Map<String, @Nullable Object> object =
                 new RequestForm(by.codec())
                         .of(
@@ -56,14 +56,14 @@ record StoredCall(
         object.put("digest", digest(Json.write(object.get("commands"))));
         object.put("since", now);
         object.put("caller", object(by.caller()));
-        onward.ifPresent(to -> object.put("publish", object(to)));
+        publication.ifPresent(to -> object.put("publish", object(to)));
         return read(Payload.json(Json.write(object)));
     }
 
     /**
-     * Reads what was kept.
+     * Decodes a stored request.
      *
-     * @throws MpregException {@link ErrorCode#PROTOCOL} if it is no request
+     * @throws MpregException {@link ErrorCode#PROTOCOL} if the payload is not a request
      */
     static StoredCall read(Payload payload) {
         Fields object;
@@ -71,7 +71,7 @@ record StoredCall(
             object = Fields.of(payload.isJson() ? Json.parse(payload.bytes()) : null);
         } catch (JsonException e) {
             throw MpregException.of(
-                    ErrorCode.PROTOCOL, "the request is no JSON: " + e.getMessage(), Map.of(), e);
+                    ErrorCode.PROTOCOL, "the request is not JSON: " + e.getMessage(), Map.of(), e);
         }
         return new StoredCall(
                 RequestForm.request(object),
@@ -84,7 +84,7 @@ record StoredCall(
                 payload);
     }
 
-    /** The same without arguments, for as long as the queue has all of it. */
+    /** Returns a copy without arguments, to hold in memory while the queue has the full request. */
     StoredCall outline() {
         List<Command> commands =
                 request.commands().stream()
@@ -116,12 +116,12 @@ record StoredCall(
         return object;
     }
 
-    private static Map<String, Object> object(ResultPublication onward) {
+    private static Map<String, Object> object(ResultPublication publication) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("topic", onward.topic());
-        object.put("guarantee", onward.guarantee().name());
-        object.put("messageId", onward.messageId().toString());
-        object.put("caller", object(onward.by()));
+        object.put("topic", publication.topic());
+        object.put("guarantee", publication.guarantee().name());
+        object.put("messageId", publication.messageId().toString());
+        object.put("caller", object(publication.by()));
         return object;
     }
 

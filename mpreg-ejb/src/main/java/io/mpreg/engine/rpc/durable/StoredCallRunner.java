@@ -34,13 +34,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Runs kept requests as they are delivered, and settles each delivery when its result is kept.
+ * The consumer of durable requests. It runs each one and acknowledges the delivery once the result
+ * is stored.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class StoredCallRunner {
 
-    /** The header that has the request's id. */
+    /** The header with the request id. */
     static final String REQUEST = "mpreg-request";
 
     private static final Logger LOG = System.getLogger(StoredCallRunner.class.getName());
@@ -48,7 +49,7 @@ final class StoredCallRunner {
     private static final int FIRST_PAUSE_S = 1;
     private static final int MAX_PAUSE_S = 60;
 
-    /** What may be otherwise when it is tried again: somebody was not there, or had no room. */
+    /** Errors that a retry may resolve: a provider was absent, or a limit was reached. */
     private static final Set<String> TRANSIENT =
             Set.of(
                     ErrorCode.UNKNOWN_FUNCTION.id(),
@@ -58,34 +59,36 @@ final class StoredCallRunner {
     private final RpcHost host;
     private final OpenRequests requests;
     private final DurableSettings settings;
-    private final ResultStore shelf;
-    private final Map<String, PendingCall> tickets;
-    private final ResultPublication.Publisher topics;
+    private final ResultStore results;
+    private final Map<String, PendingCall> pendingCalls;
+    private final ResultPublication.Publisher publisher;
     private final ClientContext own;
     private volatile boolean closed;
 
     /**
-     * @param tickets the requests in hand, by id
-     * @param own on whose behalf arguments are read and results written
+     * Creates a runner.
+     *
+     * @param pendingCalls the requests without a result, by id
+     * @param own the node's context, used to read arguments and write results
      */
     StoredCallRunner(
             RpcHost host,
             OpenRequests requests,
             DurableSettings settings,
-            ResultStore shelf,
-            Map<String, PendingCall> tickets,
-            ResultPublication.Publisher topics,
+            ResultStore results,
+            Map<String, PendingCall> pendingCalls,
+            ResultPublication.Publisher publisher,
             ClientContext own) {
         this.host = host;
         this.requests = requests;
         this.settings = settings;
-        this.shelf = shelf;
-        this.tickets = tickets;
-        this.topics = topics;
+        this.results = results;
+        this.pendingCalls = pendingCalls;
+        this.publisher = publisher;
         this.own = own;
     }
 
-    /** What comes to an end from now on is left to the next run of the node. */
+    /** Stops storing results. Requests that end from now on run again after the restart. */
     void close() {
         closed = true;
     }
@@ -95,30 +98,30 @@ final class StoredCallRunner {
         try {
             call = StoredCall.read(delivery.payload());
         } catch (MpregException e) {
-            delivery.nack(Refusal.deadLetter("no request: " + e.getMessage()));
+            delivery.nack(Refusal.deadLetter("not a request: " + e.getMessage()));
             return;
         }
         String id = call.requestId();
         if (closed) {
             return;
         }
-        PendingCall ticket = tickets.computeIfAbsent(id, key -> new PendingCall(call));
-        if (shelf.digest(id).isPresent()) {
-            tickets.remove(id, ticket);
+        PendingCall pending = pendingCalls.computeIfAbsent(id, key -> new PendingCall(call));
+        if (results.digest(id).isPresent()) {
+            pendingCalls.remove(id, pending);
             delivery.ack();
             return;
         }
-        switch (ticket.delivered(delivery, call)) {
-            case RUN -> run(ticket);
-            case ALREADY_RUNNING -> delivery.extend(time(ticket.call()).plus(GRACE));
+        switch (pending.delivered(delivery, call)) {
+            case RUN -> run(pending);
+            case ALREADY_RUNNING -> delivery.extend(time(pending.call()).plus(GRACE));
             case DUPLICATE -> delivery.ack();
-            case CANCELLED -> storeCancelled(ticket);
+            case CANCELLED -> storeCancelled(pending);
         }
     }
 
-    private void run(PendingCall ticket) {
-        StoredCall call = ticket.call();
-        Delivery<Payload> delivery = ticket.delivery();
+    private void run(PendingCall pending) {
+        StoredCall call = pending.call();
+        Delivery<Payload> delivery = pending.delivery();
         if (delivery != null) {
             delivery.extend(time(call).plus(GRACE));
         }
@@ -130,10 +133,10 @@ final class StoredCallRunner {
                             new ClientContext(
                                     call.caller(), own.codec(), own.gate(), own.callbacks()));
         } catch (MpregException e) {
-            failed(ticket, e);
+            failed(pending, e);
             return;
         }
-        if (ticket.started(execution)) {
+        if (pending.started(execution)) {
             execution.cancel("the request was cancelled");
         }
         execution
@@ -141,9 +144,9 @@ final class StoredCallRunner {
                 .whenComplete(
                         (result, error) -> {
                             if (error != null) {
-                                failed(ticket, RequestFailures.typed(error));
+                                failed(pending, RequestFailures.typed(error));
                             } else {
-                                ended(ticket, result);
+                                ended(pending, result);
                             }
                         });
     }
@@ -152,61 +155,61 @@ final class StoredCallRunner {
         return host.settings().timeoutOf(call.request());
     }
 
-    private void ended(PendingCall ticket, RpcResult result) {
-        Optional<CommandOutcome.Error> passing =
+    private void ended(PendingCall pending, RpcResult result) {
+        Optional<CommandOutcome.Error> retryable =
                 result.outcomes().values().stream()
                         .flatMap(outcome -> outcome.error().stream())
                         .filter(error -> TRANSIENT.contains(error.code()))
                         .findFirst();
-        if (passing.isPresent() && !isExpired(ticket.call())) {
-            postpone(ticket, passing.get().message());
+        if (retryable.isPresent() && !isExpired(pending.call())) {
+            postpone(pending, retryable.get().message());
         } else {
-            publishAndStore(ticket, result);
+            publishAndStore(pending, result);
         }
     }
 
-    /** Publishes the value of a call that a topic has made, then keeps the result. */
-    private void publishAndStore(PendingCall ticket, RpcResult result) {
+    /** Publishes the value of a topic-triggered call, then stores the result. */
+    private void publishAndStore(PendingCall pending, RpcResult result) {
         Optional<Payload> value =
                 result.results().values().stream()
                         .map(Value::payload)
                         .filter(payload -> !ResultPublication.isNothing(payload))
                         .findFirst();
-        Optional<ResultPublication> onward = ticket.call().publication();
-        if (closed || onward.isEmpty() || value.isEmpty()) {
-            store(ticket, result);
+        Optional<ResultPublication> publication = pending.call().publication();
+        if (closed || publication.isEmpty() || value.isEmpty()) {
+            store(pending, result);
             return;
         }
-        CompletionStage<PublishReceipt> publication;
+        CompletionStage<PublishReceipt> published;
         try {
-            publication = topics.publish(onward.get(), value.get(), result.correlationId());
+            published = publisher.publish(publication.get(), value.get(), result.correlationId());
         } catch (MpregException e) {
-            publication = CompletableFuture.failedFuture(e);
+            published = CompletableFuture.failedFuture(e);
         }
-        publication.whenComplete(
+        published.whenComplete(
                 (receipt, error) -> {
-                    if (error == null || isExpired(ticket.call())) {
-                        store(ticket, result);
+                    if (error == null || isExpired(pending.call())) {
+                        store(pending, result);
                     } else {
                         postpone(
-                                ticket,
+                                pending,
                                 "its result could not be published: "
                                         + RequestFailures.typed(error).getMessage());
                     }
                 });
     }
 
-    /** The request could not be run, or broke off. */
-    private void failed(PendingCall ticket, MpregException error) {
-        boolean passing =
+    /** Handles a request that was refused or aborted. */
+    private void failed(PendingCall pending, MpregException error) {
+        boolean retryable =
                 TRANSIENT.contains(error.code().id())
                         || error.code() == ErrorCode.CONFLICT
                         || error.code() == ErrorCode.UNAVAILABLE
                         || error.code() == ErrorCode.INTERNAL;
-        if (passing && !isExpired(ticket.call())) {
-            postpone(ticket, String.valueOf(error.getMessage()));
+        if (retryable && !isExpired(pending.call())) {
+            postpone(pending, String.valueOf(error.getMessage()));
         } else {
-            store(ticket, failedResult(ticket, error));
+            store(pending, failedResult(pending, error));
         }
     }
 
@@ -214,75 +217,75 @@ final class StoredCallRunner {
         return host.platform().clock().millis() - call.since() >= settings.lifetime().toMillis();
     }
 
-    private void postpone(PendingCall ticket, String reason) {
+    private void postpone(PendingCall pending, String reason) {
         if (closed) {
             return;
         }
-        ticket.delayReason(reason);
-        int doubled = Math.min(ticket.tries() - 1, 10);
+        pending.delayReason(reason);
+        int doubled = Math.min(pending.tries() - 1, 10);
         long pause = Math.min(MAX_PAUSE_S, (long) FIRST_PAUSE_S << doubled);
-        if (ticket.levels() == null) {
-            ticket.levels(levels(ticket.call().request()));
+        if (pending.levels() == null) {
+            pending.levels(levels(pending.call().request()));
         }
-        Delivery<Payload> delivery = ticket.release();
-        ticket.dropArguments();
+        Delivery<Payload> delivery = pending.release();
+        pending.dropArguments();
         if (delivery != null) {
             delivery.nack(Refusal.delay(Duration.ofSeconds(pause), reason));
         }
     }
 
-    /** Keeps the result of a request that was cancelled before it ran. */
-    void storeCancelled(PendingCall ticket) {
+    /** Stores the result of a request that was cancelled before it ran. */
+    void storeCancelled(PendingCall pending) {
         store(
-                ticket,
+                pending,
                 failedResult(
-                        ticket,
+                        pending,
                         MpregException.of(ErrorCode.CANCELLED, "the request was cancelled")));
     }
 
-    private void store(PendingCall ticket, RpcResult result) {
+    private void store(PendingCall pending, RpcResult result) {
         if (closed) {
             return;
         }
-        StoredCall call = ticket.call();
+        StoredCall call = pending.call();
         Payload payload = Payload.json(Json.write(ResultForm.of(result)));
-        shelf.put(call, payload)
+        results.put(call, payload)
                 .whenComplete(
                         (receipt, error) -> {
                             if (error == null) {
-                                stored(ticket, payload);
+                                stored(pending, payload);
                             } else {
-                                notStored(ticket, result, RequestFailures.typed(error));
+                                notStored(pending, result, RequestFailures.typed(error));
                             }
                         });
     }
 
-    private void stored(PendingCall ticket, Payload result) {
-        tickets.remove(ticket.call().requestId(), ticket);
-        Delivery<Payload> delivery = ticket.release();
+    private void stored(PendingCall pending, Payload result) {
+        pendingCalls.remove(pending.call().requestId(), pending);
+        Delivery<Payload> delivery = pending.release();
         if (delivery != null) {
             delivery.ack();
         }
-        ticket.ended().complete(result);
+        pending.ended().complete(result);
     }
 
-    private void notStored(PendingCall ticket, RpcResult result, MpregException error) {
+    private void notStored(PendingCall pending, RpcResult result, MpregException error) {
         if (error.code() == ErrorCode.PAYLOAD_TOO_LARGE && result.successRate() > 0) {
-            store(ticket, failedResult(ticket, error));
+            store(pending, failedResult(pending, error));
             return;
         }
         LOG.log(
                 Level.WARNING,
-                "the result of request {0} cannot be kept, it will be run again: {1}",
-                LogText.of(ticket.call().requestId()),
+                "the result of request {0} cannot be stored; the request will run again: {1}",
+                LogText.of(pending.call().requestId()),
                 LogText.of(error.getMessage()));
-        postpone(ticket, "its result could not be kept: " + error.getMessage());
+        postpone(pending, "its result could not be stored: " + error.getMessage());
     }
 
-    /** The result of a request none of whose commands ran, for one reason. */
-    private RpcResult failedResult(PendingCall ticket, MpregException error) {
-        RpcRequest request = ticket.call().request();
-        Map<String, Integer> levels = ticket.levels();
+    /** Builds a result in which every command ends with the same error. */
+    private RpcResult failedResult(PendingCall pending, MpregException error) {
+        RpcRequest request = pending.call().request();
+        Map<String, Integer> levels = pending.levels();
         return failedResult(
                 request, error, host.node().node(), levels == null ? levels(request) : levels);
     }
@@ -295,7 +298,6 @@ final class StoredCallRunner {
         }
     }
 
-    /** What the caller gets of a request that could not be run at all. */
     private static RpcResult failedResult(
             RpcRequest request, MpregException error, String node, Map<String, Integer> levels) {
         CommandStatus status =

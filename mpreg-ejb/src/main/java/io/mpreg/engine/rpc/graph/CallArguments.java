@@ -8,32 +8,32 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The arguments of a command, every reference filled in.
+ * The arguments of a command, with all references resolved.
  *
- * @param args the positional ones
- * @param kwargs the named ones
+ * @param args the positional arguments
+ * @param kwargs the named arguments
  */
 public record CallArguments(List<Payload> args, Map<String, Payload> kwargs) {
 
     /**
-     * Fills in the references of a command.
+     * Resolves the references of a command.
      *
-     * @param gate what is filled in passes it; what was given has passed it already
+     * @param gate checks the resolved arguments; constant arguments were checked during planning
      */
-    public static CallArguments of(CommandPlan step, Template.Scope scope, Gate gate)
+    public static CallArguments of(CommandPlan plan, Template.Scope scope, Gate gate)
             throws Template.Unresolvable {
-        List<Payload> args = new ArrayList<>(step.args().size());
-        for (Template arg : step.args()) {
+        List<Payload> args = new ArrayList<>(plan.args().size());
+        for (Template arg : plan.args()) {
             args.add(filled(arg, scope, gate));
         }
         Map<String, Payload> kwargs = new LinkedHashMap<>();
-        for (Map.Entry<String, Template> kwarg : step.kwargs().entrySet()) {
+        for (Map.Entry<String, Template> kwarg : plan.kwargs().entrySet()) {
             kwargs.put(kwarg.getKey(), filled(kwarg.getValue(), scope, gate));
         }
         return new CallArguments(args, kwargs);
     }
 
-    /** About how many bytes of memory they take. */
+    /** Returns the approximate heap size in bytes. */
     public long weight() {
         long sum = 0;
         for (int i = 0; i < args.size(); i++) {
@@ -57,7 +57,10 @@ public record CallArguments(List<Payload> args, Map<String, Payload> kwargs) {
         return payload;
     }
 
-    /** Stops to fill in when the argument is too large: few references can bring in much. */
+    /**
+     * A scope that fails as soon as an argument is too large; a few references can expand to many
+     * bytes.
+     */
     private static final class Bounded implements Template.Scope {
         private final Template.Scope values;
         private final Gate gate;

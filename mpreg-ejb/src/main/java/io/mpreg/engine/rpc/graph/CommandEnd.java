@@ -6,22 +6,22 @@ import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import java.util.Optional;
 
-/** How a command ended. */
+/** The outcome of a command inside the engine. */
 public sealed interface CommandEnd {
 
     CommandStatus status();
 
-    /** Its value, if it succeeded. */
+    /** Returns the value if the command succeeded. */
     default Optional<Payload> value() {
         return Optional.empty();
     }
 
-    /** What went wrong, if something did that was its own. */
+    /** Returns the error, unless the command succeeded or was skipped. */
     default Optional<CommandOutcome.Error> error() {
         return Optional.empty();
     }
 
-    /** The command that did not succeed, so that this one could not run. */
+    /** Returns the name of the failed command if this command was skipped. */
     default Optional<String> skippedBecause() {
         return Optional.empty();
     }
@@ -56,7 +56,7 @@ public sealed interface CommandEnd {
         }
     }
 
-    /** A command that this one needs did not succeed. */
+    /** A dependency did not succeed. */
     record Skipped(String because) implements CommandEnd {
         @Override
         public CommandStatus status() {
@@ -69,7 +69,7 @@ public sealed interface CommandEnd {
         }
     }
 
-    /** Its time or that of its request was over. */
+    /** The command, its request or an awaited event timed out. */
     record TimedOut(String message) implements CommandEnd {
         @Override
         public CommandStatus status() {
@@ -82,7 +82,7 @@ public sealed interface CommandEnd {
         }
     }
 
-    /** Its request was cancelled. */
+    /** The request was cancelled. */
     record Cancelled(String message) implements CommandEnd {
         @Override
         public CommandStatus status() {

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A command as a node of its request's graph.
+ * A validated command and its edges in the request's graph.
  *
- * @param index its place among the commands of the request
- * @param command as the caller gave it
- * @param requirements what its provider must have
+ * @param index the position among the request's commands
+ * @param command the caller's original command
+ * @param requirements the requirements on its provider
  * @param args the positional arguments
  * @param kwargs the named arguments
- * @param dependencies the commands whose values it needs, by index
- * @param events the events that it waits for, by index
- * @param dependants the commands that need its value, by index
- * @param level the length of the longest way to it
+ * @param dependencies the indexes of the commands that it refers to
+ * @param events the indexes of the events that it waits for
+ * @param dependants the indexes of the commands that refer to it
+ * @param level the length of its longest dependency chain
  */
 public record CommandPlan(
         int index,
@@ -37,9 +37,10 @@ public record CommandPlan(
     }
 
     /**
-     * What a command asks of its provider.
+     * A command's requirements on its provider.
      *
-     * @param topic where providers are filed; empty if the function's name is no topic
+     * @param topic the topic under which providers are registered; empty if the function name is
+     *     not a valid topic
      */
     public record Requirements(
             String function,

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An event that a command waits for, checked and ready to be waited for.
+ * A validated event that a command waits for.
  *
- * @param index its place among the events of the request
+ * @param index the position among the request's events
  * @param command the index of the command
  * @param commandName the name of the command
- * @param spec as the caller gave it
- * @param viewer who waits for it, and may not see all data of others
- * @param pattern where it is filed in the router
- * @param entries for a change in the cache: which entries count, as a pattern over region and key
- * @param field the place of the value in the event's value
- * @param conditions what the event's value must fulfil, all of them
- * @param timeout how long it is waited for
- * @param fallback its value when it does not come; empty if it must come
+ * @param spec the caller's original dependency
+ * @param viewer the waiting caller, whose roles limit the visible data
+ * @param pattern the pattern to register in the router
+ * @param entries for cache events, a pattern over region and key
+ * @param field the path to select from the event's value
+ * @param conditions the conditions, all of which must hold
+ * @param timeout the maximum waiting time
+ * @param fallback the value to use after the timeout; empty if the event is required
  */
 public record EventPlan(
         int index,
@@ -39,7 +39,7 @@ public record EventPlan(
     /** The maximum number of events in a batch. */
     public static final int MAX_BATCH = 1000;
 
-    /** Whether the value is a list of events. */
+    /** Returns whether the value is a list of events. */
     public boolean isBatch() {
         return spec.batchCount() > 0 || !spec.batchTime().isZero();
     }

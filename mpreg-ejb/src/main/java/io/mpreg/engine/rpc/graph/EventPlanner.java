@@ -9,7 +9,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Checks the events that commands wait for, and finds the topics that they come on. */
+/** The validator of event dependencies, which also maps them to topic patterns. */
 final class EventPlanner {
 
     static final String COMMAND = "mpreg.rpc.command.";
@@ -63,7 +63,9 @@ final class EventPlanner {
                         : Optional.of(caller.encode(event.defaultValue())));
     }
 
-    /** The topics of the region that a pattern over entries begins with, if it names one. */
+    /**
+     * Returns the topic suffix for the region that an entry pattern names, or else for all regions.
+     */
     private static String region(String pattern) {
         int end = pattern.indexOf('.');
         String first = end < 0 ? pattern : pattern.substring(0, end);
@@ -111,7 +113,8 @@ final class EventPlanner {
             }
             if (event.batchCount() > EventPlan.MAX_BATCH) {
                 throw MpregRequestException.field(
-                        where + ".batch", "at most " + EventPlan.MAX_BATCH + " events can be one");
+                        where + ".batch",
+                        "at most " + EventPlan.MAX_BATCH + " events fit into a batch");
             }
         }
         if (event.strategy() == Strategy.CONDITIONAL && event.conditions().isEmpty()) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request's commands and what each waits for.
+ * The commands of a request and their dependencies.
  *
- * @param commands the commands
- * @param indexes the commands' indexes by name
- * @param events the events that commands wait for
- * @param levels the commands' indexes, level by level
+ * @param commands the commands in request order
+ * @param indexes the command indexes by name
+ * @param events the awaited events
+ * @param levels the command indexes of each level
  */
 public record Graph(
         List<CommandPlan> commands,
@@ -18,33 +18,32 @@ public record Graph(
         List<EventPlan> events,
         List<List<Integer>> levels) {
 
-    /** About how many bytes of memory the arguments take. */
+    /** Returns the approximate heap size of the arguments in bytes. */
     public long weight() {
         long sum = 0;
-        for (CommandPlan step : commands) {
-            for (Template arg : step.args()) {
+        for (CommandPlan plan : commands) {
+            for (Template arg : plan.args()) {
                 sum += arg.weight();
             }
-            for (Template arg : step.kwargs().values()) {
+            for (Template arg : plan.kwargs().values()) {
                 sum += arg.weight();
             }
         }
         return sum;
     }
 
-    /** The level of each command. */
     public Map<String, Integer> levelsByName() {
         Map<String, Integer> byName = new HashMap<>();
-        commands.forEach(step -> byName.put(step.name(), step.level()));
+        commands.forEach(plan -> byName.put(plan.name(), plan.level()));
         return byName;
     }
 
-    /** The event that a name means in a command, else -1. */
-    public int event(CommandPlan step, String name) {
+    /** Returns the index of the named event, preferring the command's own; -1 if there is none. */
+    public int event(CommandPlan plan, String name) {
         int elsewhere = -1;
         for (EventPlan event : events) {
             if (event.name().equals(name)) {
-                if (event.command() == step.index()) {
+                if (event.command() == plan.index()) {
                     return event.index();
                 }
                 elsewhere = event.index();

@@ -20,13 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/**
- * Builds the graph of one request and refuses what is not a graph. <b>Not</b> safe for use by
- * several threads.
- */
+/** The builder and validator of one request's graph. Not thread-safe. */
 public final class GraphBuilder {
 
-    /** So that the topics of two commands fit the grammar whatever their letters are. */
+    /** The limit that lets two names of any characters fit into one topic. */
     private static final int MAX_NAME_LENGTH = 100;
 
     private final RpcSettings settings;
@@ -48,12 +45,11 @@ public final class GraphBuilder {
         this.eventPlans = new EventPlanner(settings, caller);
     }
 
-    /** The graph of these commands. */
+    /** Builds the graph of the commands, or refuses them. */
     public static Graph of(RpcSettings settings, List<Command> commands, ClientContext caller) {
         return new GraphBuilder(settings, commands, caller).build();
     }
 
-    /** The error of a graph that is none. */
     static MpregException badGraph(String command, String path, String reason) {
         return MpregException.of(
                 ErrorCode.BAD_GRAPH,
@@ -69,7 +65,7 @@ public final class GraphBuilder {
                             + commands.size()
                             + " commands, at most "
                             + settings.maxCommands()
-                            + " may be (mpreg.rpc.max-commands)",
+                            + " are allowed (mpreg.rpc.max-commands)",
                     Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
         }
         commands.forEach(this::name);
@@ -86,16 +82,16 @@ public final class GraphBuilder {
             link(i);
         }
         int[] levels = levels();
-        List<CommandPlan> steps = new ArrayList<>(commands.size());
+        List<CommandPlan> plans = new ArrayList<>(commands.size());
         List<List<Integer>> byLevel = new ArrayList<>();
         for (int i = 0; i < commands.size(); i++) {
-            steps.add(plan(i, levels[i]));
+            plans.add(plan(i, levels[i]));
             while (byLevel.size() <= levels[i]) {
                 byLevel.add(new ArrayList<>());
             }
             byLevel.get(levels[i]).add(i);
         }
-        return new Graph(steps, indexes, events, byLevel);
+        return new Graph(plans, indexes, events, byLevel);
     }
 
     private void name(Command command) {
@@ -106,7 +102,7 @@ public final class GraphBuilder {
         }
     }
 
-    /** Refuses a command that cannot be one, whatever else is in its request. */
+    /** Validates the parts of a command that do not depend on other commands. */
     static void check(Command command) {
         String name = command.name();
         if (name.isEmpty()) {
@@ -159,7 +155,9 @@ public final class GraphBuilder {
             for (int earlier : own) {
                 if (events.get(earlier).name().equals(event.name())) {
                     throw badGraph(
-                            command.name(), path, "another one is named '" + event.name() + "'");
+                            command.name(),
+                            path,
+                            "another dependency is named '" + event.name() + "'");
                 }
             }
             own.add(events.size());
@@ -197,7 +195,7 @@ public final class GraphBuilder {
         kwargs.add(named);
     }
 
-    /** Waits for an event that an argument refers to; returns its name, which is new. */
+    /** Adds the event that an argument refers to and returns its generated name. */
     private String event(int index, String place, String pattern) {
         int number = events.size();
         String name = "event-" + number;
@@ -235,8 +233,8 @@ public final class GraphBuilder {
     private void link(int index) {
         TreeSet<Integer> needed = new TreeSet<>();
         needs.add(needed);
-        args.get(index).forEach(arg -> arg.references((r, p) -> link(index, needed, r)));
-        kwargs.get(index).values().forEach(arg -> arg.references((r, p) -> link(index, needed, r)));
+        args.get(index).forEach(arg -> arg.references(r -> link(index, needed, r)));
+        kwargs.get(index).values().forEach(arg -> arg.references(r -> link(index, needed, r)));
         needed.forEach(other -> dependants.get(other).add(index));
     }
 
@@ -263,7 +261,7 @@ public final class GraphBuilder {
                     command,
                     reference.place(),
                     elsewhere.isEmpty()
-                            ? "it refers to '" + target + "', which no command is named"
+                            ? "it refers to '" + target + "', but no command has that name"
                             : "it refers to '" + target + "', which several commands wait for");
         }
         waits.get(index).add(elsewhere.get(0).index());
@@ -302,15 +300,16 @@ public final class GraphBuilder {
         while (missing[at] == 0) {
             at++;
         }
-        // Every command left needs another one that is left, so this walk runs into a circle.
+        // Every remaining command depends on another remaining command, so this walk reaches a
+        // cycle.
         List<Integer> walk = new ArrayList<>();
         while (!walk.contains(at)) {
             walk.add(at);
             at = needs.get(at).stream().filter(n -> missing[n] > 0).findFirst().orElseThrow();
         }
         walk.add(at);
-        List<Integer> circle = walk.subList(walk.indexOf(at), walk.size());
-        List<String> names = circle.stream().map(i -> commands.get(i).name()).toList();
+        List<Integer> cycle = walk.subList(walk.indexOf(at), walk.size());
+        List<String> names = cycle.stream().map(i -> commands.get(i).name()).toList();
         return badGraph(
                 names.get(0),
                 String.join(" -> ", names),
@@ -331,7 +330,6 @@ public final class GraphBuilder {
                 level);
     }
 
-    /** What a command asks of its provider. */
     static CommandPlan.Requirements requirements(Command command) {
         Optional<TopicName> topic;
         try {

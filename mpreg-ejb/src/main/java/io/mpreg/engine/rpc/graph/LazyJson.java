@@ -5,7 +5,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import org.jspecify.annotations.Nullable;
 
-/** A value that references point to; parsed when the first one looks inside. */
+/** The value of a command or event, parsed when a reference first needs a part of it. */
 public final class LazyJson {
 
     private final Payload payload;
@@ -20,7 +20,7 @@ public final class LazyJson {
         return payload;
     }
 
-    /** The value at a path; the payload as it is for the whole value. */
+    /** Returns the value at a path; the empty path yields the payload without parsing. */
     public Payload at(ValuePath path) throws ValuePath.Missing {
         if (path.steps().isEmpty()) {
             return payload;
@@ -28,7 +28,7 @@ public final class LazyJson {
         return PayloadTrees.payload(path.in(tree()));
     }
 
-    /** The whole value as a tree. */
+    /** Returns the whole value as a JSON tree. */
     public @Nullable Object tree() throws ValuePath.Missing {
         if (!parsed) {
             if (!payload.isJson()) {

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Payloads as parts of JSON trees, and back. */
+/** Conversions between payloads and JSON trees. */
 public final class PayloadTrees {
 
     private static final String BYTES = "$bytes";
@@ -19,7 +19,7 @@ public final class PayloadTrees {
 
     private PayloadTrees() {}
 
-    /** The payload of a tree. */
+    /** Encodes a tree as a payload. */
     public static Payload payload(@Nullable Object tree) {
         if (tree instanceof RawJson raw) {
             return Payload.json(raw.utf8());
@@ -36,18 +36,18 @@ public final class PayloadTrees {
         }
     }
 
-    /** A payload as a leaf of a tree. */
+    /** Wraps a payload as a leaf of a tree. */
     public static Object leaf(Payload payload) {
         if (payload.isJson()) {
             return new RawJson(payload.bytes());
         }
-        Map<String, Object> foreign = new LinkedHashMap<>();
-        foreign.put(BYTES, Base64.getEncoder().encodeToString(payload.bytes()));
-        foreign.put(CONTENT_TYPE, payload.contentType());
-        return foreign;
+        Map<String, Object> binary = new LinkedHashMap<>();
+        binary.put(BYTES, Base64.getEncoder().encodeToString(payload.bytes()));
+        binary.put(CONTENT_TYPE, payload.contentType());
+        return binary;
     }
 
-    /** The payload that an object of the form for foreign bytes stands for; null if it is none. */
+    /** Decodes a {@code $bytes} object; returns null for any other object. */
     static @Nullable Payload binary(Map<?, ?> map) {
         if (map.size() != 2
                 || !(map.get(BYTES) instanceof String base64)
@@ -61,7 +61,7 @@ public final class PayloadTrees {
         }
     }
 
-    /** Whether JSON text may hold an object with a special field. */
+    /** Returns whether JSON text may contain a field name that starts with {@code $}. */
     static boolean mayHaveSpecialField(byte[] utf8) {
         for (int i = 0; i < utf8.length; i++) {
             byte b = utf8[i];

@@ -12,21 +12,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What single calls are made of. What functions need is worked out once for those that are called
- * by their names alone.
+ * The planner of requests with one command. It caches the requirements of functions that are called
+ * by name alone.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class SingleCallPlanner {
 
     private static final int MAX_CACHED = 1_000;
 
-    private final Map<String, CommandPlan.Requirements> needs = new ConcurrentHashMap<>();
+    private final Map<String, CommandPlan.Requirements> cache = new ConcurrentHashMap<>();
 
     /**
-     * The command of a single call.
+     * Plans the command of a single call.
      *
-     * @throws io.mpreg.api.MpregRequestException if it is none
+     * @throws io.mpreg.api.MpregRequestException if the command is invalid
      */
     public CommandPlan plan(Command command) {
         GraphBuilder.check(command);
@@ -51,17 +51,17 @@ public final class SingleCallPlanner {
         if (!plain) {
             return GraphBuilder.requirements(command);
         }
-        CommandPlan.Requirements known = needs.get(command.function());
+        CommandPlan.Requirements known = cache.get(command.function());
         if (known == null) {
             known = GraphBuilder.requirements(command);
-            if (needs.size() < MAX_CACHED) {
-                needs.put(command.function(), known);
+            if (cache.size() < MAX_CACHED) {
+                cache.put(command.function(), known);
             }
         }
         return known;
     }
 
-    /** A command's arguments; empty if there are references among them. */
+    /** Encodes a command's arguments; empty if they contain references. */
     public static Optional<CallArguments> arguments(Command command, ClientContext caller) {
         TemplateParser templates = new TemplateParser(caller, (place, pattern) -> "");
         List<Payload> args = new ArrayList<>(command.args().size());
@@ -86,7 +86,9 @@ public final class SingleCallPlanner {
         return Optional.of(new CallArguments(args, kwargs));
     }
 
-    /* Null if it refers to something. */
+    /*
+     * Returns null if the value contains a reference.
+     */
     private static @Nullable Payload value(
             TemplateParser templates,
             ClientContext caller,

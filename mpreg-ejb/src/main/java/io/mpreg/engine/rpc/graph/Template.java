@@ -5,20 +5,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
-/** An argument whose references are still to be filled in. */
+/** An argument whose references are not yet resolved. */
 public sealed interface Template {
 
-    /** What references point to. */
+    /** The values that references can name. */
     interface Scope {
         LazyJson value(String name);
 
-        /** Hears how many bytes a reference brings in, before the next one is filled in. */
+        /** Accounts for the size of one resolved reference, before the next is resolved. */
         default void filled(long bytes) {}
     }
 
-    /** A reference that points to nothing. */
+    /** A reference to a path that the value does not have. */
     final class Unresolvable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -27,19 +27,19 @@ public sealed interface Template {
         }
     }
 
-    /** The argument with every reference filled in. */
+    /** Returns the argument with all references resolved. */
     Payload fill(Scope scope) throws Unresolvable;
 
-    /** The same as a part of a larger tree. */
+    /** Returns the resolved argument as a part of a larger tree. */
     default Object leaf(Scope scope) throws Unresolvable {
         return PayloadTrees.leaf(fill(scope));
     }
 
-    /** About how many bytes of memory its constant parts take. */
+    /** Returns the approximate heap size of the constant parts in bytes. */
     long weight();
 
-    /** Gives each reference and its own place to the sink. */
-    void references(BiConsumer<Reference, String> sink);
+    /** Passes each reference to the sink. */
+    void references(Consumer<Reference> sink);
 
     /** A value without references. */
     record Constant(Payload payload) implements Template {
@@ -55,15 +55,15 @@ public sealed interface Template {
         }
 
         @Override
-        public void references(BiConsumer<Reference, String> sink) {}
+        public void references(Consumer<Reference> sink) {}
     }
 
     /**
-     * A value that another command or an event will yield.
+     * A reference to the value of another command or of an event.
      *
      * @param name the command or event
-     * @param path the place in its value
-     * @param place where in the arguments this stands
+     * @param path the path within its value
+     * @param place the position of this reference in the arguments
      */
     record Reference(String name, ValuePath path, String place) implements Template {
 
@@ -91,12 +91,12 @@ public sealed interface Template {
         }
 
         @Override
-        public void references(BiConsumer<Reference, String> sink) {
-            sink.accept(this, place);
+        public void references(Consumer<Reference> sink) {
+            sink.accept(this);
         }
     }
 
-    /** A list of which some element has references. */
+    /** A list that contains references. */
     record Items(List<Template> items) implements Template {
 
         @Override
@@ -119,12 +119,12 @@ public sealed interface Template {
         }
 
         @Override
-        public void references(BiConsumer<Reference, String> sink) {
+        public void references(Consumer<Reference> sink) {
             items.forEach(item -> item.references(sink));
         }
     }
 
-    /** An object of which some field has references. */
+    /** An object that contains references. */
     record Fields(Map<String, Template> fields) implements Template {
 
         @Override
@@ -147,7 +147,7 @@ public sealed interface Template {
         }
 
         @Override
-        public void references(BiConsumer<Reference, String> sink) {
+        public void references(Consumer<Reference> sink) {
             fields.values().forEach(field -> field.references(sink));
         }
     }

@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes templates of arguments as callers give them: Java values, JSON trees or payloads, with
- * references at any depth.
+ * The parser that turns a caller's arguments (Java values, JSON trees or payloads) into templates.
+ * It finds references at any depth.
  */
 final class TemplateParser {
 
@@ -34,14 +34,14 @@ final class TemplateParser {
     private final ClientContext caller;
     private final Events events;
 
-    /** Names the events that arguments refer to. */
+    /** The source of names for events that arguments refer to. */
     @FunctionalInterface
     interface Events {
 
         /**
-         * The name of an event in its command.
+         * Returns the name of an event within its command.
          *
-         * @param place where in the command the reference stands
+         * @param place the position of the reference in the command
          */
         String name(String place, String pattern);
     }
@@ -52,10 +52,10 @@ final class TemplateParser {
     }
 
     /**
-     * The template of one argument.
+     * Parses one argument.
      *
-     * @param command the command it belongs to, for errors
-     * @param place where in the command it stands, such as {@code args[0]}
+     * @param command the command's name, for error messages
+     * @param place the position in the command, such as {@code args[0]}
      */
     Template of(String command, String place, @Nullable Object value) {
         Template template = template(command, place, value, 0);
@@ -68,7 +68,7 @@ final class TemplateParser {
     private Template template(String command, String place, @Nullable Object value, int depth) {
         if (depth > Json.MAX_DEPTH) {
             throw MpregRequestException.field(
-                    place, "in command '" + command + "' is nested too deep");
+                    place, "in command '" + command + "' is nested too deeply");
         }
         if (isPlain(value)) {
             return new Template.Constant(PayloadTrees.payload(value));
@@ -166,9 +166,9 @@ final class TemplateParser {
             Object field = map.get(FIELD);
             return event(command, place, pattern, field == null ? "" : (String) field);
         }
-        Payload foreign = PayloadTrees.binary(map);
-        if (foreign != null) {
-            return new Template.Constant(foreign);
+        Payload binary = PayloadTrees.binary(map);
+        if (binary != null) {
+            return new Template.Constant(binary);
         }
         Map<String, Template> fields = new LinkedHashMap<>();
         boolean constant = true;

@@ -11,18 +11,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition on the value of an event, ready to be tested.
+ * A validated condition on the value of an event.
  *
- * @param field the place in the value that is compared
+ * @param field the path of the compared value
  * @param operator the comparison
- * @param operand the JSON tree that it is compared with
+ * @param operand the JSON tree to compare with
  */
 public record ValueCondition(ValuePath field, Operator operator, @Nullable Object operand) {
 
     /**
-     * Checks a condition.
+     * Validates a condition.
      *
-     * @param where its place in the request, for errors
+     * @param where its position in the request, for error messages
      * @param caller encodes the operand
      */
     static ValueCondition of(
@@ -41,7 +41,7 @@ public record ValueCondition(ValuePath field, Operator operator, @Nullable Objec
                     operator
                             + (operator == Operator.EXISTS
                                     ? " takes true or false"
-                                    : " takes a number or a text"));
+                                    : " takes a number or a string"));
         }
         return new ValueCondition(field, operator, operand);
     }
@@ -55,7 +55,7 @@ public record ValueCondition(ValuePath field, Operator operator, @Nullable Objec
         }
     }
 
-    /** Whether a value fulfils it. */
+    /** Returns whether a value meets the condition. */
     public boolean holds(LazyJson value) {
         Object found;
         try {
@@ -71,7 +71,7 @@ public record ValueCondition(ValuePath field, Operator operator, @Nullable Objec
         };
     }
 
-    /** Positive, negative, or 0 also where the two cannot be compared. */
+    /** Compares two numbers or two strings; returns 0 for any other pair. */
     private static int compare(@Nullable Object found, @Nullable Object operand) {
         if (found instanceof Number one && operand instanceof Number other) {
             return decimal(one).compareTo(decimal(other));

@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place inside a JSON value: fields and indexes, one after the other.
+ * A path into a JSON value: a sequence of fields and indexes.
  *
- * @param steps each a {@code String} for a field or an {@code Integer} for an index
+ * @param steps a {@code String} for each field and an {@code Integer} for each index
  */
 public record ValuePath(List<Object> steps) {
 
@@ -19,7 +19,7 @@ public record ValuePath(List<Object> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** A path that is not written as it should be. */
+    /** A syntax error in a path. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -28,7 +28,7 @@ public record ValuePath(List<Object> steps) {
         }
     }
 
-    /** A value that does not have the place. */
+    /** A failed lookup: the value does not contain the path. */
     public static final class Missing extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -63,7 +63,7 @@ public record ValuePath(List<Object> steps) {
             } else if (c == '[') {
                 at = index(text, at + 1, steps);
             } else {
-                throw new Malformed("'.' or '[' should stand before '" + text.substring(at) + "'");
+                throw new Malformed("'.' or '[' is expected before '" + text.substring(at) + "'");
             }
         }
         return steps.isEmpty() ? WHOLE : new ValuePath(steps);
@@ -87,7 +87,7 @@ public record ValuePath(List<Object> steps) {
             char c = text.charAt(i);
             if (c < '0' || c > '9') {
                 throw new Malformed(
-                        "'" + text.substring(from, end) + "' is no index: count from 0");
+                        "'" + text.substring(from, end) + "' is not an index; indexes start at 0");
             }
             index = index * 10 + c - '0';
         }
@@ -113,7 +113,7 @@ public record ValuePath(List<Object> steps) {
         return at + 2;
     }
 
-    /** The value at this place. */
+    /** Returns the part of a tree at this path. */
     @Nullable Object in(@Nullable Object tree) throws Missing {
         Object value = tree;
         for (int i = 0; i < steps.size(); i++) {

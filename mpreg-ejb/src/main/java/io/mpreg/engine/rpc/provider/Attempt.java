@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * One attempt to run a command at a provider.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Attempt {
 
@@ -39,7 +39,7 @@ public final class Attempt {
         return invocation;
     }
 
-    /** Whether nobody waits for its end any more. */
+    /** Returns whether the attempt has ended or was cancelled. */
     boolean isOver() {
         return state != State.OPEN;
     }
@@ -48,7 +48,7 @@ public final class Attempt {
         return state == State.CANCELLED;
     }
 
-    /** Ends the call; nothing happens if it is over. */
+    /** Ends the attempt, unless it is already over. */
     void end(AttemptEnd end) {
         synchronized (lock) {
             if (state != State.OPEN) {
@@ -60,7 +60,7 @@ public final class Attempt {
         listener.attemptEnded(invocation, end);
     }
 
-    /** Gives the call up and tells those who asked to be told; its end is not reported. */
+    /** Cancels the attempt and runs its cancel actions. The listener is not notified. */
     public void cancel() {
         List<Runnable> actions;
         synchronized (lock) {
@@ -75,8 +75,8 @@ public final class Attempt {
     }
 
     /**
-     * Runs an action when the call is cancelled, at once if it has been. Actions run on the
-     * cancelling thread: they do not block, throw or run foreign code.
+     * Runs an action on cancellation, or at once if the attempt is already cancelled. The action
+     * runs on the cancelling thread and must not block, throw or run application code.
      */
     void onCancel(Runnable action) {
         synchronized (lock) {
@@ -90,7 +90,7 @@ public final class Attempt {
         }
     }
 
-    /** Reports how far it is; nothing happens if it is over. */
+    /** Reports progress, unless the attempt is over. */
     void progress(double percent, String step) {
         if (state == State.OPEN) {
             listener.progressed(percent, step);

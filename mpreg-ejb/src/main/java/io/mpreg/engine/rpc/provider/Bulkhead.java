@@ -4,15 +4,15 @@ import io.mpreg.api.Priority;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds how many tasks run at a time, and how many wait.
+ * A limit on the numbers of running and waiting tasks.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
- * @param <T> what runs; compared by identity
+ * @param <T> the tasks, compared by identity
  */
 final class Bulkhead<T> {
 
-    /** What becomes of a task that comes. */
+    /** The decision about a new task. */
     enum Admission {
         RUN,
         WAIT,
@@ -30,9 +30,9 @@ final class Bulkhead<T> {
     }
 
     /**
-     * Lets a task in.
+     * Admits or refuses a task.
      *
-     * @param priority which of those that wait goes first
+     * @param priority its rank among the waiting tasks
      */
     synchronized Admission enter(T task, Priority priority) {
         if (running < concurrency) {
@@ -47,7 +47,10 @@ final class Bulkhead<T> {
         return Admission.REFUSED;
     }
 
-    /** Ends a running task; the most urgent one takes its place and is to be run now. */
+    /**
+     * Frees a slot. Returns the most urgent waiting task, if any, which takes the slot and must now
+     * be run.
+     */
     synchronized @Nullable T leave() {
         T next = waiting.poll();
         if (next == null) {
@@ -56,12 +59,12 @@ final class Bulkhead<T> {
         return next;
     }
 
-    /** Takes a task out that still waits; false if it does not. */
+    /** Removes a waiting task; returns false if it is not waiting. */
     synchronized boolean withdraw(T task) {
         return waiting.remove(task);
     }
 
-    /** Takes out the most urgent task that waits, which will not run. */
+    /** Removes the most urgent waiting task without giving it a slot. */
     synchronized @Nullable T evict() {
         return waiting.poll();
     }

@@ -22,19 +22,19 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A call as a function in this node sees it. */
+/** A local function's view of an attempt. */
 final class FunctionContext implements RpcContext {
 
     private static final Logger LOG = System.getLogger(FunctionContext.class.getName());
 
     private final LocalProvider provider;
-    private final Attempt call;
+    private final Attempt attempt;
     private final Invocation invocation;
 
-    FunctionContext(LocalProvider provider, Attempt call) {
+    FunctionContext(LocalProvider provider, Attempt attempt) {
         this.provider = provider;
-        this.call = call;
-        this.invocation = call.invocation();
+        this.attempt = attempt;
+        this.invocation = attempt.invocation();
     }
 
     @Override
@@ -72,7 +72,8 @@ final class FunctionContext implements RpcContext {
     public <T> @Nullable T kwarg(String name, Type type) {
         Payload arg = invocation.kwargs().get(name);
         if (arg == null) {
-            throw missing("kwargs." + name, type, "the named ones " + invocation.kwargs().keySet());
+            throw missing(
+                    "kwargs." + name, type, "the named arguments " + invocation.kwargs().keySet());
         }
         return decode("kwargs." + name, arg, type);
     }
@@ -87,7 +88,7 @@ final class FunctionContext implements RpcContext {
                             + argument
                             + " of '"
                             + invocation.function()
-                            + "' is no "
+                            + "' is not a "
                             + type.getTypeName()
                             + ": "
                             + e.getMessage(),
@@ -149,12 +150,12 @@ final class FunctionContext implements RpcContext {
 
     @Override
     public boolean isCancelled() {
-        return call.isCancelled();
+        return attempt.isCancelled();
     }
 
     @Override
     public void onCancel(Runnable action) {
-        call.onCancel(
+        attempt.onCancel(
                 () -> {
                     try {
                         provider.owner()
@@ -175,6 +176,6 @@ final class FunctionContext implements RpcContext {
         if (!(percent >= 0 && percent <= 100)) {
             throw MpregRequestException.field("percent", "it must be 0 to 100, was " + percent);
         }
-        call.progress(percent, step);
+        attempt.progress(percent, step);
     }
 }

@@ -7,10 +7,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 
 /**
- * Writes the failures of one function to the log, stack trace included, but not more than one in a
- * while.
+ * A rate-limited log of one function's failures, with stack traces.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class FunctionFailureLog {
 
@@ -33,9 +32,9 @@ public final class FunctionFailureLog {
     }
 
     /**
-     * Writes a failure.
+     * Logs a failure, unless another was logged recently.
      *
-     * @param where what failed, behind the name of the function
+     * @param where the context, appended after the function's name
      */
     public void failed(String where, Throwable failure) {
         long before;

@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a provider offers: a function at one version.
+ * A function at one version, as a provider offers it.
  *
- * @param spec as it was registered
+ * @param spec the registered specification
  * @param functionId the function's id
- * @param version its version
+ * @param version the parsed version
  */
 public record FunctionOffer(FunctionSpec spec, String functionId, Version version) {
 
-    /** Reads and checks a registration. */
+    /** Validates a specification. */
     public static FunctionOffer of(FunctionSpec spec) {
         TopicName.of(spec.name());
         String id = spec.functionId().orElse(spec.name());
@@ -44,7 +44,8 @@ public record FunctionOffer(FunctionSpec spec, String functionId, Version versio
         }
         if (patterns.isEmpty()) {
             throw MpregRequestException.field(
-                    "publishTo", "only what topics have called is published; give topics as well");
+                    "publishTo",
+                    "only results of topic-triggered calls are published; set topics too");
         }
         in(
                 "publishTo",
@@ -82,7 +83,7 @@ public record FunctionOffer(FunctionSpec spec, String functionId, Version versio
         return spec.name();
     }
 
-    /** Where a provider of this is filed in the router. */
+    /** Returns the pattern under which the provider is registered in the router. */
     TopicPattern pattern() {
         return TopicPattern.of(spec.name());
     }

@@ -19,25 +19,27 @@ import org.jspecify.annotations.Nullable;
 /** One run of a function on its owner's executor. */
 final class FunctionRun implements Runnable {
 
-    /** After so many runs a thread goes back to its executor, so that others get their turn. */
+    /**
+     * The number of runs after which a thread returns to its executor, so that other tasks can run.
+     */
     private static final int MAX_CHAIN = 32;
 
     private final LocalProvider provider;
-    private final Attempt call;
+    private final Attempt attempt;
     private final Consumer<AttemptEnd> ended;
     private final AtomicBoolean slotReleased = new AtomicBoolean();
 
-    FunctionRun(LocalProvider provider, Attempt call, Consumer<AttemptEnd> ended) {
+    FunctionRun(LocalProvider provider, Attempt attempt, Consumer<AttemptEnd> ended) {
         this.provider = provider;
-        this.call = call;
+        this.attempt = attempt;
         this.ended = ended;
     }
 
-    Attempt call() {
-        return call;
+    Attempt attempt() {
+        return attempt;
     }
 
-    /** Ends a run that never got its place. */
+    /** Ends a run whose function was never invoked. */
     void notStarted(AttemptEnd end) {
         ended.accept(end);
     }
@@ -58,7 +60,7 @@ final class FunctionRun implements Runnable {
         provider.submit(this);
     }
 
-    /** Runs the function; what its end allows to start on this thread's executor is returned. */
+    /** Runs the function and returns the runs that its end made ready on the same executor. */
     private List<FunctionRun> once() {
         AttemptEnd end = invoke();
         if (end == null) {
@@ -98,18 +100,18 @@ final class FunctionRun implements Runnable {
         }
     }
 
-    /** How the call ended; null if that will be known later. */
+    /** Invokes the function; returns null if the function returned a stage. */
     private @Nullable AttemptEnd invoke() {
-        if (call.isOver()) {
-            return new AttemptEnd.Lost("the call was over before it ran", false);
+        if (attempt.isOver()) {
+            return new AttemptEnd.Lost("the call ended before it ran", false);
         }
         if (provider.isClosed()) {
             return LocalProvider.UNREGISTERED;
         }
         Object result;
-        Object before = Correlation.enter(call.invocation().correlationId());
+        Object before = Correlation.enter(attempt.invocation().correlationId());
         try {
-            result = provider.handler().invoke(new FunctionContext(provider, call));
+            result = provider.handler().invoke(new FunctionContext(provider, attempt));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failure(e);
@@ -119,8 +121,8 @@ final class FunctionRun implements Runnable {
             Correlation.leave(before);
         }
         if (result instanceof CompletionStage<?> later) {
-            // A stage holds no thread: when nobody waits for it, its place is free.
-            call.onCancel(this::releaseSlot);
+            // A stage holds no thread, so cancellation frees its slot at once.
+            attempt.onCancel(this::releaseSlot);
             later.whenComplete(
                     (value, error) -> finish(error == null ? encode(value) : failure(error)));
             return null;
@@ -147,7 +149,7 @@ final class FunctionRun implements Runnable {
         } catch (MpregException e) {
             return unsendable(e);
         } catch (RuntimeException e) {
-            provider.failures().failed(call.invocation(), e);
+            provider.failures().failed(attempt.invocation(), e);
             return unsendable(e);
         }
     }
@@ -163,12 +165,12 @@ final class FunctionRun implements Runnable {
             cause = cause.getCause();
         }
         if (cause instanceof MpregException typed) {
-            // Its message says everything; the log is for failures that nobody foresaw.
+            // An MpregException is expected and explains itself, so it is not logged.
             return typed.code() == ErrorCode.PROVIDER_UNREACHABLE
                     ? new AttemptEnd.Lost(text(cause), true)
                     : new AttemptEnd.Raised(text(cause));
         }
-        provider.failures().failed(call.invocation(), cause);
+        provider.failures().failed(attempt.invocation(), cause);
         return new AttemptEnd.Raised(text(cause));
     }
 

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a provider remembers of calls whose key can come again, so that each is executed once.
+ * A provider's recent idempotency keys, which make a repeated call run only once.
  *
- * <p>Calls that are under way and values are remembered, failures are not. A key that comes again
- * with other arguments is another call.
+ * <p>The window holds calls in flight and returned values, but no failures. The same key with
+ * different arguments is a different call.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class IdempotencyWindow {
 
@@ -32,9 +32,7 @@ final class IdempotencyWindow {
     private long bytes;
     private boolean closed;
 
-    /**
-     * @param account what the remembered values are booked on
-     */
+    /** Creates a window whose values count against the given memory account. */
     IdempotencyWindow(Clock clock, int maxKeys, Duration keep, MemoryAccount account) {
         this.account = account;
         this.clock = clock;
@@ -42,7 +40,7 @@ final class IdempotencyWindow {
         this.keepNanos = keep.toNanos();
     }
 
-    /** A call's place in the window; the first one with a key executes it. */
+    /** A call's claim on a key; only the first claim runs the function. */
     record Claim(String key, boolean first, CompletableFuture<AttemptEnd> end) {}
 
     Claim claim(Invocation invocation) {
@@ -60,7 +58,7 @@ final class IdempotencyWindow {
         }
     }
 
-    /** Ends the first call with a key. */
+    /** Records the end of the first claim and passes it to later claims. */
     void ended(Claim claim, AttemptEnd end) {
         synchronized (this) {
             Entry entry = entries.get(claim.key());
@@ -105,12 +103,12 @@ final class IdempotencyWindow {
         }
     }
 
-    /** Forgets what is too old. */
+    /** Removes expired entries. */
     synchronized void sweep() {
         expire();
     }
 
-    /** Forgets everything; calls that are under way end as they do. */
+    /** Removes all entries; calls in flight still end normally. */
     synchronized void close() {
         closed = true;
         entries.values().forEach(this::release);

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a provider is asked to do.
+ * The input of a function call, shared by all attempts of a command.
  *
- * @param requestId the request
- * @param command the name of the command in it
- * @param function the function
- * @param correlationId what ties it to everything else that the request causes
- * @param principal who asked, as the server has authenticated them; empty for nobody
- * @param repeatable whether the same key can come again, because the caller chose the request's id
+ * @param requestId the request's id
+ * @param command the command's name
+ * @param function the function's name
+ * @param correlationId the request's correlation id
+ * @param principal the authenticated caller; empty if anonymous
+ * @param repeatable whether the caller chose the request id, so that the key can recur
  * @param args the positional arguments
  * @param kwargs the named arguments
- * @param priority which of the calls that wait for their turn goes first
- * @param deadline when the caller gives up, in nanoseconds of the node's clock
+ * @param priority the rank among waiting calls
+ * @param deadline the time of the timeout, in nanoseconds of the monotonic clock
  */
 public record Invocation(
         String requestId,
@@ -31,7 +31,7 @@ public record Invocation(
         Priority priority,
         long deadline) {
 
-    /** The same for every attempt of the same command. */
+    /** Returns the idempotency key, which is the same for all attempts of a command. */
     String key() {
         return requestId + ":" + command;
     }

@@ -10,15 +10,15 @@ import io.mpreg.engine.time.Clock;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * A function in this node.
+ * The provider of a function that is registered on this node.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; the function runs on the executor of
- * the client that registered it.
+ * <p><b>Threads.</b> Thread-safe. The function runs on the executor of the client that registered
+ * it.
  */
 final class LocalProvider implements Provider {
 
     static final AttemptEnd UNREGISTERED =
-            new AttemptEnd.Lost("the provider was taken back", false);
+            new AttemptEnd.Lost("the provider was unregistered", false);
 
     private final String id;
     private final FunctionOffer offer;
@@ -88,31 +88,31 @@ final class LocalProvider implements Provider {
     }
 
     @Override
-    public void invoke(Attempt call) {
-        if (!call.invocation().repeatable()) {
-            enter(new FunctionRun(this, call, call::end));
+    public void invoke(Attempt attempt) {
+        if (!attempt.invocation().repeatable()) {
+            enter(new FunctionRun(this, attempt, attempt::end));
             return;
         }
-        IdempotencyWindow.Claim claim = window.claim(call.invocation());
+        IdempotencyWindow.Claim claim = window.claim(attempt.invocation());
         if (!claim.first()) {
-            claim.end().thenAccept(call::end);
+            claim.end().thenAccept(attempt::end);
             return;
         }
         enter(
                 new FunctionRun(
                         this,
-                        call,
+                        attempt,
                         end -> {
                             window.ended(claim, end);
-                            call.end(end);
+                            attempt.end(end);
                         }));
     }
 
     private void enter(FunctionRun run) {
-        switch (bulkhead.enter(run, run.call().invocation().priority())) {
+        switch (bulkhead.enter(run, run.attempt().invocation().priority())) {
             case RUN -> submit(run);
             case WAIT -> {
-                run.call().onCancel(() -> withdraw(run));
+                run.attempt().onCancel(() -> withdraw(run));
                 if (closed) {
                     evictAll();
                 }
@@ -130,7 +130,7 @@ final class LocalProvider implements Provider {
         }
     }
 
-    /** Hands a run that has its place to the owner's executor. */
+    /** Submits a run that holds a bulkhead slot to the owner's executor. */
     void submit(FunctionRun run) {
         FunctionRun next = run;
         while (next != null) {
@@ -156,7 +156,7 @@ final class LocalProvider implements Provider {
         }
     }
 
-    /** Frees the place of a run that is over. */
+    /** Frees a bulkhead slot and starts the next waiting run. */
     void releaseSlot() {
         FunctionRun next = bulkhead.leave();
         if (next != null) {

@@ -2,14 +2,14 @@ package io.mpreg.engine.rpc.provider;
 
 import java.util.Locale;
 
-/** How alike two names are, for hints to people. */
+/** The similarity of function names, for suggestions in error messages. */
 final class NameSimilarity {
 
     private static final int MAX_LENGTH = 200;
 
     private NameSimilarity() {}
 
-    /** Whether somebody who wrote one name may have meant the other. */
+    /** Returns whether a name may be a misspelling of a known name. */
     static boolean near(String written, String known) {
         String last = lastSegment(written);
         return distance(written, known) <= Math.max(2, written.length() / 3)
@@ -20,7 +20,7 @@ final class NameSimilarity {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
-    /** How many letters have to be put in, taken out or changed. */
+    /** Returns the Levenshtein distance, ignoring case. */
     static int distance(String one, String other) {
         if (one.length() > MAX_LENGTH || other.length() > MAX_LENGTH) {
             return MAX_LENGTH;

@@ -5,40 +5,39 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks that wait for their turn: the most urgent first, among equals the one that came first.
- * <b>Not</b> safe for use by several threads.
+ * A priority queue that is first-in, first-out within each priority. Not thread-safe.
  *
- * @param <T> what waits; compared by identity
+ * @param <T> the tasks, compared by identity
  */
 final class PriorityFifo<T> {
 
     private static final int PRIORITIES = Priority.values().length;
 
-    /** A line for each priority, made when the first task of it waits. */
-    private final @Nullable ArrayDeque<T>[] lines = lines();
+    /** One deque per priority, created on first use. */
+    private final @Nullable ArrayDeque<T>[] deques = deques();
 
     private int size;
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // there are no generic arrays
-    private static <T> @Nullable ArrayDeque<T>[] lines() {
+    private static <T> @Nullable ArrayDeque<T>[] deques() {
         return new ArrayDeque[PRIORITIES];
     }
 
     void add(T task, Priority priority) {
-        ArrayDeque<T> line = lines[priority.ordinal()];
-        if (line == null) {
-            line = new ArrayDeque<>();
-            lines[priority.ordinal()] = line;
+        ArrayDeque<T> deque = deques[priority.ordinal()];
+        if (deque == null) {
+            deque = new ArrayDeque<>();
+            deques[priority.ordinal()] = deque;
         }
-        line.add(task);
+        deque.add(task);
         size++;
     }
 
-    /** Takes out the first task; null if none waits. */
+    /** Removes the first task; returns null if there is none. */
     @Nullable T poll() {
         for (int i = 0; size > 0 && i < PRIORITIES; i++) {
-            ArrayDeque<T> line = lines[i];
-            T first = line == null ? null : line.poll();
+            ArrayDeque<T> deque = deques[i];
+            T first = deque == null ? null : deque.poll();
             if (first != null) {
                 size--;
                 return first;
@@ -47,10 +46,10 @@ final class PriorityFifo<T> {
         return null;
     }
 
-    /** Takes a task out; false if it does not wait. */
+    /** Removes a task; returns false if it is absent. */
     boolean remove(T task) {
-        for (ArrayDeque<T> line : lines) {
-            if (line != null && line.remove(task)) {
+        for (ArrayDeque<T> deque : deques) {
+            if (deque != null && deque.remove(task)) {
                 size--;
                 return true;
             }

@@ -4,9 +4,9 @@ import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 
 /**
- * Who runs a function when it is called, in this node or another.
+ * A registered implementation of a function.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public interface Provider extends Interest {
 
@@ -17,27 +17,26 @@ public interface Provider extends Interest {
 
     FunctionOffer offer();
 
-    /** The node where the function runs. */
+    /** Returns the node on which the function runs. */
     String node();
 
-    /** The cluster of that node. */
+    /** Returns the cluster of the provider's node. */
     String cluster();
 
-    /** How many calls were handed to it and have not ended. */
+    /** Returns the number of running and waiting attempts. */
     int outstanding();
 
-    /** How reliable it was lately. */
     ProviderHealth health();
 
     /**
-     * Takes a call and ends it later, exactly once, on any thread; never blocks and never runs the
-     * function on the calling thread.
+     * Accepts an attempt and ends it exactly once, on any thread. Never blocks, and leaves the
+     * function to its owner's executor.
      */
-    void invoke(Attempt call);
+    void invoke(Attempt attempt);
 
-    /** Forgets what it need not remember any more. */
+    /** Removes expired idempotency keys. */
     void sweep();
 
-    /** Takes nothing any more: calls that wait go elsewhere, those that run may end. */
+    /** Stops accepting attempts. Waiting attempts fail over; running attempts may finish. */
     void close();
 }

@@ -4,13 +4,12 @@ import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 
 /**
- * How reliable a provider was lately: 1 for one that answers, less for one that is lost or lets
- * time run out. What an answer says does not matter.
+ * The recent reliability of a provider. Losses and timeouts lower it; any answer, even a failure,
+ * raises it.
  *
- * <p>Half of what it lacks comes back with every half-life, so that one that is avoided is tried
- * again.
+ * <p>The penalty decays exponentially, so that an avoided provider is eventually tried again.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class ProviderHealth {
 
@@ -38,7 +37,7 @@ public final class ProviderHealth {
         penalty += (1 - penalty) / 2;
     }
 
-    /** From 1/16 to 1, in steps, so that those that are about as good as each other are equals. */
+    /** Returns a score from 1/16 to 1, rounded so that similar providers compare as equal. */
     public synchronized double score() {
         if (penalty == 0) {
             return 1;

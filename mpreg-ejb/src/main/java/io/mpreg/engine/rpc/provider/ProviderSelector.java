@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses who runs a command: the highest version that fits, the nearest of these, the least loaded
- * of these, and one of these at random.
+ * The selection of a provider for a command: highest matching version, then nearest, then least
+ * loaded, then random.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads if its source of random numbers is.
+ * <p><b>Threads.</b> Thread-safe if its random generator is.
  */
 public final class ProviderSelector {
 
@@ -37,11 +37,12 @@ public final class ProviderSelector {
         this.random = random;
     }
 
-    /** The best provider that has not been tried; empty if there is none. */
-    public Optional<Provider> choose(CommandPlan.Requirements need, Collection<Provider> tried) {
+    /** Returns the best untried provider, if any. */
+    public Optional<Provider> choose(
+            CommandPlan.Requirements required, Collection<Provider> tried) {
         List<Provider> best = new ArrayList<>(2);
-        for (Provider provider : registered(need)) {
-            if (tried.contains(provider) || mismatch(need, provider).isPresent()) {
+        for (Provider provider : registered(required)) {
+            if (tried.contains(provider) || mismatch(required, provider).isPresent()) {
                 continue;
             }
             int order = best.isEmpty() ? 0 : compare(provider, best.get(0));
@@ -67,7 +68,7 @@ public final class ProviderSelector {
         return byDistance != 0 ? byDistance : Double.compare(load(other), load(one));
     }
 
-    /** What one more call means to it: an unreliable one counts as busier than it is. */
+    /** Returns the load after one more call; an unreliable provider counts as busier. */
     private static double load(Provider provider) {
         return (provider.outstanding() + 1) / provider.health().score();
     }
@@ -79,11 +80,11 @@ public final class ProviderSelector {
         return provider.cluster().equals(here.cluster()) ? 1 : 2;
     }
 
-    private List<Provider> registered(CommandPlan.Requirements need) {
-        if (need.topic().isEmpty()) {
+    private List<Provider> registered(CommandPlan.Requirements required) {
+        if (required.topic().isEmpty()) {
             return List.of();
         }
-        List<Target> targets = router.route(need.topic().get(), MessageKind.RPC).targets();
+        List<Target> targets = router.route(required.topic().get(), MessageKind.RPC).targets();
         List<Provider> found = new ArrayList<>(targets.size());
         for (Target target : targets) {
             if (target.interest() instanceof Provider provider) {
@@ -93,49 +94,54 @@ public final class ProviderSelector {
         return found;
     }
 
-    /** Why a provider of the function does not fit; empty if it does. */
-    private static Optional<String> mismatch(CommandPlan.Requirements need, Provider provider) {
+    /** Returns the reason why a provider does not fit; empty if it fits. */
+    private static Optional<String> mismatch(CommandPlan.Requirements required, Provider provider) {
         FunctionOffer offer = provider.offer();
-        if (need.functionId().isPresent() && !need.functionId().get().equals(offer.functionId())) {
+        if (required.functionId().isPresent()
+                && !required.functionId().get().equals(offer.functionId())) {
             return Optional.of(
                     "its id is '"
                             + offer.functionId()
                             + "', not '"
-                            + need.functionId().get()
+                            + required.functionId().get()
                             + "'");
         }
-        if (!need.versions().admits(offer.version())) {
+        if (!required.versions().admits(offer.version())) {
             return Optional.of(
-                    "its version " + offer.spec().version() + " is not " + need.versions().text());
+                    "its version "
+                            + offer.spec().version()
+                            + " is not "
+                            + required.versions().text());
         }
         Set<String> held = offer.spec().resources();
-        if (!held.containsAll(need.resources())) {
+        if (!held.containsAll(required.resources())) {
             return Optional.of(
                     "it lacks "
-                            + need.resources().stream()
+                            + required.resources().stream()
                                     .filter(r -> !held.contains(r))
                                     .sorted()
                                     .toList());
         }
-        if (need.cluster().isPresent() && !need.cluster().get().equals(provider.cluster())) {
+        if (required.cluster().isPresent()
+                && !required.cluster().get().equals(provider.cluster())) {
             return Optional.of(
                     "it is in cluster '"
                             + provider.cluster()
                             + "', not '"
-                            + need.cluster().get()
+                            + required.cluster().get()
                             + "'");
         }
         return Optional.empty();
     }
 
-    /** Every provider of the function, and whether and why it fits. */
-    public List<RpcPlan.Candidate> candidates(CommandPlan.Requirements need) {
-        List<Provider> filed = new ArrayList<>(registered(need));
-        filed.sort((one, other) -> compare(other, one));
-        return filed.stream()
+    /** Lists every provider of the function, with the reason why it fits or not. */
+    public List<RpcPlan.Candidate> candidates(CommandPlan.Requirements required) {
+        List<Provider> sorted = new ArrayList<>(registered(required));
+        sorted.sort((one, other) -> compare(other, one));
+        return sorted.stream()
                 .map(
                         provider -> {
-                            Optional<String> mismatch = mismatch(need, provider);
+                            Optional<String> mismatch = mismatch(required, provider);
                             return new RpcPlan.Candidate(
                                     provider.id(),
                                     provider.node(),
@@ -150,12 +156,11 @@ public final class ProviderSelector {
                 .toList();
     }
 
-    /** What to say when no provider fits. */
-    public String noProviderMessage(CommandPlan.Requirements need) {
-        List<RpcPlan.Candidate> candidates = candidates(need);
+    public String noProviderMessage(CommandPlan.Requirements required) {
+        List<RpcPlan.Candidate> candidates = candidates(required);
         if (!candidates.isEmpty()) {
             StringBuilder text =
-                    new StringBuilder("no provider of '" + need.function() + "' fits:");
+                    new StringBuilder("no provider of '" + required.function() + "' fits:");
             for (RpcPlan.Candidate candidate : candidates.stream().limit(SUGGESTIONS).toList()) {
                 text.append(' ').append(candidate.provider());
                 text.append(" on ").append(candidate.node()).append(": ");
@@ -164,9 +169,9 @@ public final class ProviderSelector {
             text.setLength(text.length() - 1);
             return text.toString();
         }
-        List<String> similar = similar(need.function());
+        List<String> similar = similar(required.function());
         return "nobody provides the function '"
-                + need.function()
+                + required.function()
                 + "'"
                 + (similar.isEmpty()
                         ? ""

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Every provider that is known, each filed in the router under its function's name.
+ * The node's providers, each registered in the router under its function's name.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Providers {
 
@@ -45,10 +45,10 @@ public final class Providers {
     }
 
     /**
-     * Makes a provider known.
+     * Registers a provider.
      *
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} if the function's name
-     *     goes with another id, or its id with another name
+     *     is registered with another id, or its id with another name
      */
     public void add(Provider provider) {
         FunctionOffer offer = provider.offer();
@@ -74,7 +74,7 @@ public final class Providers {
                             + keyIs
                             + " '"
                             + key
-                            + "' goes with the "
+                            + "' is registered with the "
                             + otherIs
                             + " '"
                             + known.other
@@ -85,7 +85,7 @@ public final class Providers {
         }
     }
 
-    /** Forgets a provider; false if it was not known. */
+    /** Unregisters a provider; returns false if it was not registered. */
     public boolean remove(Provider provider) {
         FunctionOffer offer = provider.offer();
         router.remove(offer.pattern(), provider);
@@ -107,12 +107,12 @@ public final class Providers {
         }
     }
 
-    /** Lets all providers forget what they need not remember any more. */
+    /** Removes the expired idempotency keys of all providers. */
     public void sweep() {
         byId.values().forEach(Provider::sweep);
     }
 
-    /** Takes all providers out. */
+    /** Unregisters and closes all providers. */
     public void close() {
         for (Provider provider : all()) {
             remove(provider);
@@ -124,7 +124,7 @@ public final class Providers {
         return List.copyOf(byId.values());
     }
 
-    /** What can be called, providers of the same thing on several nodes taken together. */
+    /** Lists the callable functions, merging providers with identical offers. */
     public List<FunctionInfo> functions() {
         Map<FunctionInfo, List<String>> nodes = new LinkedHashMap<>();
         for (Provider provider : byId.values()) {

@@ -10,16 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Time-outs of many calls that have the same few lengths: those of one length stand in a line, in
- * which they fall due in the order in which they came, and one timer waits for the first of each.
- * To set and to call off one costs a turn in a list instead of a timer.
+ * Cheap timeouts for many calls that share a few durations. Timeouts of one duration expire in
+ * insertion order, so they form a linked list with one timer for its head.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Actions run on the timer's thread and
- * must be short.
+ * <p><b>Threads.</b> Thread-safe. Actions run on the timer thread and must be short.
  */
 final class CallTimeouts {
 
-    /** So many lengths have lines; others get timers of their own. */
+    /** The maximum number of durations with a list; further durations use individual timers. */
     private static final int MAX_LISTS = 64;
 
     private final Timers timers;
@@ -31,19 +29,19 @@ final class CallTimeouts {
         this.clock = clock;
     }
 
-    /** Runs an action once, after a time, unless it is called off. */
+    /** Runs an action after a delay, unless the returned timer is cancelled. */
     Timers.Timer schedule(Duration time, Runnable action) {
-        TimeoutList line = lists.get(time);
-        if (line == null) {
+        TimeoutList list = lists.get(time);
+        if (list == null) {
             if (lists.size() >= MAX_LISTS) {
                 return timers.schedule(time, action);
             }
-            line = lists.computeIfAbsent(time, TimeoutList::new);
+            list = lists.computeIfAbsent(time, TimeoutList::new);
         }
-        return line.add(action);
+        return list.add(action);
     }
 
-    /** Those of one length. */
+    /** The timeouts of one duration. */
     private final class TimeoutList {
 
         private final long nanos;
@@ -123,27 +121,27 @@ final class CallTimeouts {
         }
     }
 
-    /** One time-out. */
+    /** One timeout. */
     private static final class Entry implements Timers.Timer {
 
-        private final TimeoutList line;
+        private final TimeoutList list;
         private final Runnable action;
         private final long due;
 
-        // Guarded by the line.
+        // Guarded by the list.
         private @Nullable Entry before;
         private @Nullable Entry after;
         private boolean waits = true;
 
-        Entry(TimeoutList line, Runnable action, long due) {
-            this.line = line;
+        Entry(TimeoutList list, Runnable action, long due) {
+            this.list = list;
             this.action = action;
             this.due = due;
         }
 
         @Override
         public boolean cancel() {
-            return line.remove(this);
+            return list.remove(this);
         }
     }
 }

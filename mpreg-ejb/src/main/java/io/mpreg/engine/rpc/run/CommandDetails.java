@@ -6,16 +6,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the monitor is told of commands, made once for those that are alike: a function that is
- * called often yields the same facts each time.
+ * A cache of the detail maps in monitor events. A frequently called function produces the same
+ * details each time.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class CommandDetails {
 
     private static final int SLOTS = 256;
 
-    /** What was made last, each at a place of its own; immutable, and so without order. */
+    /**
+     * The latest entry of each hash slot. Entries are immutable, so access needs no
+     * synchronization.
+     */
     private final @Nullable Entry[] cache = new Entry[SLOTS];
 
     private record Entry(
@@ -36,16 +39,16 @@ final class CommandDetails {
     }
 
     /**
-     * The facts about a command.
+     * Returns the details of a command.
      *
-     * @param status how it ended; empty if it runs
+     * @param status the final status; empty while the command runs
      */
     Map<String, String> of(CommandRun run, String status) {
         String node = run.node();
         String function = run.plan().requirements().function();
         int hash = function.hashCode() * 31 + run.plan().name().hashCode();
-        int place = (hash ^ hash >>> 16) + status.length() & SLOTS - 1;
-        Entry known = cache[place];
+        int slot = (hash ^ hash >>> 16) + status.length() & SLOTS - 1;
+        Entry known = cache[slot];
         if (known != null && known.is(run, node, status)) {
             return known.details();
         }
@@ -58,7 +61,7 @@ final class CommandDetails {
             details.put("status", status);
         }
         Map<String, String> made = Collections.unmodifiableMap(details);
-        cache[place] = new Entry(run.plan().name(), function, node, run.attempts(), status, made);
+        cache[slot] = new Entry(run.plan().name(), function, node, run.attempts(), status, made);
         return made;
     }
 }

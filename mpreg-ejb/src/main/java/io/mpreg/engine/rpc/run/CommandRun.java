@@ -362,13 +362,13 @@ final class CommandRun implements Attempt.Listener {
         return outcome;
     }
 
-    /** The node that runs it, or ran it last; empty if none did. */
+    /** Returns the node of the latest attempt; empty if there was no attempt. */
     String node() {
         Provider latest = provider;
         return latest == null ? "" : latest.node();
     }
 
-    /** How far it is, for people. Read by any thread: some of it may be late. */
+    /** Returns a snapshot for display. Any thread may call this, so parts may be stale. */
     CommandProgress progress(long now) {
         Progress latest = progress;
         CommandEnd ended = outcome;
@@ -383,7 +383,7 @@ final class CommandRun implements Attempt.Listener {
                 started ? ((ended == null ? now : endedAt) - startedAt) / NANOS_PER_MILLI : 0);
     }
 
-    /** What the caller gets to see. */
+    /** Returns the outcome in the caller's form. */
     CommandOutcome report() {
         CommandEnd ended = Objects.requireNonNull(outcome);
         long start = started ? startedAt : endedAt;

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 
 /**
- * Counts the calls of one function.
+ * The call counts and latencies of one function.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; counting never blocks.
+ * <p><b>Threads.</b> Thread-safe; counting never blocks.
  */
 final class FunctionMeter {
 

@@ -9,11 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The meters of all functions that were called.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class FunctionMeters {
 
-    /** Under which name the calls are counted for which there is no meter left. */
+    /** The name under which functions beyond the limit are counted together. */
     static final String OTHERS = "(others)";
 
     private static final int MAX_FUNCTIONS = 1000;
@@ -31,14 +31,14 @@ final class FunctionMeters {
                 : meters.computeIfAbsent(function, name -> new FunctionMeter());
     }
 
-    /** Notes a start; the meter is to be told of the end. */
+    /** Counts a start and returns the meter on which to record the end. */
     FunctionMeter started(String function) {
         FunctionMeter meter = meter(function);
         meter.started();
         return meter;
     }
 
-    /** All functions, those that took the most time first. */
+    /** Returns the statistics of each function, highest total time first. */
     List<FunctionReport> report() {
         List<FunctionReport> all = new ArrayList<>();
         meters.forEach((function, meter) -> all.add(meter.report(function)));

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What happened in each level of a request. Touched by one thread at a time.
+ * The timings and intermediate results of a request's levels. Not thread-safe.
  *
- * <p>Levels can be complete out of order; they are reported in order.
+ * <p>Levels can complete out of order, but are reported in order.
  */
 final class LevelLog {
 
@@ -56,7 +56,7 @@ final class LevelLog {
         }
     }
 
-    /** Notes a start; true if it is the level's first. */
+    /** Records a command's start; returns whether it is the first in its level. */
     boolean started(CommandRun run) {
         int level = run.plan().level();
         if (started[level]) {
@@ -68,9 +68,9 @@ final class LevelLog {
     }
 
     /**
-     * Notes that a command has its outcome.
+     * Records a command's end.
      *
-     * @return how many levels were {@link #reported} before
+     * @return the previous value of {@link #reported}
      */
     int ended(CommandRun run) {
         int level = run.plan().level();
@@ -86,12 +86,12 @@ final class LevelLog {
         return before;
     }
 
-    /** How many levels are complete, of those that all before them are complete. */
+    /** Returns the number of consecutive complete levels, starting at level 0. */
     int reported() {
         return reported;
     }
 
-    /** What a reported level yielded, if that was asked for. */
+    /** Returns the intermediate result of a reported level, if the request asked for it. */
     Optional<LevelResult> result(int level) {
         return intermediate ? Optional.of(results.get(level)) : Optional.empty();
     }

@@ -30,9 +30,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The requests that are open.
+ * The node's open requests: admission, cancellation and inspection.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class OpenRequests {
 
@@ -82,11 +82,11 @@ public final class OpenRequests {
         if (SingleCall.suits(request)) {
             checkTimes(request);
             Command command = request.commands().get(0);
-            CommandPlan step = singles.plan(command);
+            CommandPlan plan = singles.plan(command);
             Optional<CallArguments> arguments = SingleCallPlanner.arguments(command, caller);
             if (arguments.isPresent()) {
                 return new SingleCall(
-                        services, caller, request, step, arguments.get(), this::ended);
+                        services, caller, request, plan, arguments.get(), this::ended);
             }
         }
         Graph graph = check(request, caller);
@@ -94,7 +94,7 @@ public final class OpenRequests {
         return new GraphRequest(services, caller, request, graph, this::ended);
     }
 
-    /** The graph of a request; refuses what cannot be run. */
+    /** Validates a request and returns its graph. */
     public Graph check(RpcRequest request, ClientContext caller) {
         if (request.delivery() != Guarantee.FIRE_AND_FORGET
                 && request.delivery() != Guarantee.AT_LEAST_ONCE) {
@@ -115,9 +115,10 @@ public final class OpenRequests {
     }
 
     /**
-     * A request with the time that its deadline leaves it.
+     * Returns the request with its timeout shortened to meet its deadline.
      *
-     * @throws io.mpreg.api.MpregTimeoutException {@link ErrorCode#CALL_TIMED_OUT} if it leaves none
+     * @throws io.mpreg.api.MpregTimeoutException {@link ErrorCode#CALL_TIMED_OUT} if the deadline
+     *     has passed
      */
     public RpcRequest withinDeadline(RpcRequest request) {
         Duration time = request.timeout().orElse(services.settings().requestTimeout());
@@ -176,13 +177,13 @@ public final class OpenRequests {
                                                 .toList())
                         .toList();
         Map<String, List<RpcPlan.Candidate>> candidates = new LinkedHashMap<>();
-        for (CommandPlan step : graph.commands()) {
-            candidates.put(step.name(), services.selector().candidates(step.requirements()));
+        for (CommandPlan plan : graph.commands()) {
+            candidates.put(plan.name(), services.selector().candidates(plan.requirements()));
         }
         return new RpcPlan(levels, candidates);
     }
 
-    /** Takes nothing any more and cancels what is open. */
+    /** Refuses new requests and cancels the open ones. */
     public void close() {
         closed = true;
         open.values().forEach(execution -> execution.cancel("the node is stopping"));

@@ -22,13 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes the course of one request on its topics, where somebody listens. */
+/** The publisher of one request's progress events. It skips topics without subscribers. */
 final class ProgressPublisher {
 
     private final RpcHost host;
     private final RequestIdentity identity;
 
-    /** Made for the first level that somebody listens to. */
+    /** Created for the first level result that has a subscriber. */
     private @Nullable LevelForm levels;
 
     ProgressPublisher(RpcHost host, RequestIdentity identity) {
@@ -113,7 +113,7 @@ final class ProgressPublisher {
         }
     }
 
-    /** How a command is called in topics. */
+    /** Returns the command id that topics use. */
     private String id(CommandRun run) {
         return identity.requestId() + ":" + run.plan().name();
     }

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far the commands were that ended lately, of requests that published their progress. The
- * oldest go when there are too many.
+ * The final progress of recently ended commands whose requests had progress on. The oldest entry is
+ * evicted at the limit.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class RecentProgress {
 

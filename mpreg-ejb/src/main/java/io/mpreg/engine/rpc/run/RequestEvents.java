@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells the course of one request to those who want to know: the monitor, and with progress on the
- * subscribers of its topics. Nothing is built for nobody.
+ * The lifecycle events of one request. They go to the monitor and, with progress on, to topics. An
+ * event without receivers is never built.
  */
 final class RequestEvents {
 
@@ -67,7 +67,7 @@ final class RequestEvents {
         }
     }
 
-    /** The function says how far it is. */
+    /** Records and publishes progress that the function reported. */
     void commandProgressed(CommandRun run, double percent, String step) {
         if (progress && watched()) {
             Map<String, String> details = new LinkedHashMap<>(this.details.of(run, ""));
@@ -78,7 +78,7 @@ final class RequestEvents {
         publishProgress(run, percent, step);
     }
 
-    /** A command has run for a while since it was heard of. */
+    /** Publishes progress without recording it in the monitor. */
     void publishProgress(CommandRun run, double percent, String step) {
         if (progress) {
             topics.commandProgressed(run, percent, step);
@@ -93,7 +93,7 @@ final class RequestEvents {
                     outcome.succeeded(),
                     ending(run, outcome));
         }
-        // A command of another request may wait for this one's end, whether or not it is watched.
+        // Another request may wait for this command's end even if progress is off.
         if (progress || waits.commandsAwaited()) {
             topics.commandEnded(run, outcome);
         }
@@ -105,18 +105,14 @@ final class RequestEvents {
         }
     }
 
-    /**
-     * @param result what it yielded, if that is asked for
-     */
+    /** Publishes the end of a level, with its intermediate result if the request asked for it. */
     void levelCompleted(int level, Optional<LevelResult> result) {
         if (progress) {
             topics.levelCompleted(level, result);
         }
     }
 
-    /**
-     * @param from a command or an event
-     */
+    /** Publishes that a dependency, a command or an event, is resolved. */
     void resolved(String from, CommandRun to) {
         if (progress) {
             topics.resolved(from, to.plan().name());

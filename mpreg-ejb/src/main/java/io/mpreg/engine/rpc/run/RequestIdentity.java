@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * By what a request is known.
+ * The ids and the caller of a request.
  *
- * @param requestId its own id
- * @param correlationId what it shares with everything that it causes
- * @param principal who asked, as the server has authenticated them; empty for nobody
- * @param chosen whether the caller chose the request's id, so that it can come again
+ * @param requestId the request's id
+ * @param correlationId the id shared with everything that the request causes
+ * @param principal the authenticated caller; empty if anonymous
+ * @param chosen whether the caller chose the request id, so that it can recur
  */
 public record RequestIdentity(
         String requestId, String correlationId, String principal, boolean chosen) {
@@ -24,7 +24,9 @@ public record RequestIdentity(
     private static final int MAX_CORRELATION_LENGTH = 256;
     private static final int MAX_ESCAPED_BYTES = 400;
 
-    /** The ids that a request names; its correlation id may be that of the calling thread. */
+    /**
+     * Validates or generates a request's ids. The correlation id defaults to the calling thread's.
+     */
     public static RequestIdentity of(RpcRequest request, String principal, UlidSource ulids) {
         Optional<String> correlation =
                 request.correlationId().isPresent()
@@ -44,7 +46,7 @@ public record RequestIdentity(
                 request.requestId().isPresent());
     }
 
-    /** An id that fits into a topic when it is escaped. */
+    /** Checks that the escaped id fits into a topic. */
     private static String checkedAsSegment(String id) {
         int bytes = Escape.segment(id).getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_ESCAPED_BYTES) {
@@ -54,7 +56,7 @@ public record RequestIdentity(
                             + bytes
                             + " bytes as a segment of a topic, at most "
                             + MAX_ESCAPED_BYTES
-                            + " may be");
+                            + " are allowed");
         }
         return id;
     }

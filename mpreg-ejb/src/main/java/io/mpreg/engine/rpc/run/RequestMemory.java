@@ -5,14 +5,16 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 
 /**
- * The bytes that one request keeps on the heap: its arguments while it runs, and the results that
- * its other commands need. They are returned together when it ends.
+ * The heap accounting of one request: its arguments and the values of its commands and events. All
+ * bytes are released when the request ends.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class RequestMemory {
 
-    /** What is smaller is not booked: ten thousand requests of it take 40 MB. */
+    /**
+     * The smallest size that is accounted for; ten thousand smaller requests take at most 40 MB.
+     */
     static final long MIN_BYTES = 4 << 10;
 
     private final MemoryAccount account;
@@ -25,7 +27,7 @@ final class RequestMemory {
     }
 
     /**
-     * Books the arguments of a request.
+     * Reserves memory for the arguments.
      *
      * @throws MpregException {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} if they do not fit
      */
@@ -39,7 +41,7 @@ final class RequestMemory {
         held += bytes;
     }
 
-    /** Books a result, which is kept whether or not it fits. */
+    /** Accounts for a value, even if it exceeds the budget. */
     synchronized void add(long bytes) {
         if (bytes >= MIN_BYTES && !closed) {
             account.add(bytes);
@@ -47,7 +49,7 @@ final class RequestMemory {
         }
     }
 
-    /** Returns everything, and books nothing from then on. */
+    /** Releases all bytes and ignores later reservations. */
     synchronized void close() {
         closed = true;
         if (held > 0) {

@@ -8,7 +8,7 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import java.util.function.Supplier;
 
-/** What every request needs to run. */
+/** The collaborators that all requests share. */
 record RequestServices(
         RpcHost host,
         ProviderSelector selector,

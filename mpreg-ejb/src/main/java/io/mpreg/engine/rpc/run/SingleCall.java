@@ -45,7 +45,10 @@ final class SingleCall extends OpenRequest {
         this.run = new CommandRun(this, plan, null);
     }
 
-    /** Whether a request is of that kind, as far as can be seen without its arguments. */
+    /**
+     * Returns whether a request can be a single call, provided that its arguments have no
+     * references.
+     */
     static boolean suits(RpcRequest request) {
         return request.commands().size() == 1
                 && request.commands().get(0).after().isEmpty()

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The limits of requests that outlive the node.
+ * The limits of durable requests.
  *
- * @param maxCalls how many may wait or run
- * @param maxResults how many results are kept
- * @param parallel how many run at a time
- * @param lifetime how long a request that cannot be run is tried again; at most 14 days
- * @param resultTime how long a result is kept
+ * @param maxCalls the maximum number of waiting and running requests
+ * @param maxResults the maximum number of stored results
+ * @param parallel the maximum number of running requests
+ * @param lifetime the period during which a request is retried; at most 14 days
+ * @param resultTime the retention time of a result
  */
 public record DurableSettings(
         int maxCalls, int maxResults, int parallel, Duration lifetime, Duration resultTime) {
 
-    /** The longest life of a request. */
+    /** The upper limit of {@code lifetime}. */
     public static final Duration MAX_LIFETIME = Duration.ofDays(14);
 
     public DurableSettings {
@@ -30,7 +30,6 @@ public record DurableSettings(
         positive("resultTime", resultTime);
     }
 
-    /** What a node has that configures nothing. */
     public static DurableSettings defaults() {
         return new DurableSettings(10_000, 10_000, 64, Duration.ofDays(1), Duration.ofDays(1));
     }

@@ -3,14 +3,17 @@ package io.mpreg.engine.rpc.spi;
 import io.mpreg.api.queue.WaitingMessage;
 import java.util.function.Predicate;
 
-/** Shows the messages that wait in a queue, one at a time, so that a full queue needs no heap. */
+/**
+ * A reader of a queue's waiting messages. It loads one at a time, so that a full queue does not
+ * fill the heap.
+ */
 @FunctionalInterface
 public interface QueueVisitor {
 
     /**
-     * Shows the messages until there is none left or the visitor has seen enough.
+     * Passes the messages to a callback.
      *
-     * @param each returns whether it wants another one
+     * @param each returns whether to continue
      */
     void visit(String queue, Predicate<? super WaitingMessage> each);
 }

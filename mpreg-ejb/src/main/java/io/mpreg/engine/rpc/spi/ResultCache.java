@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps results of cacheable functions for the requests that are content with them.
+ * The cache for results of cacheable functions, used by requests that accept cached results.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. It neither waits nor runs foreign code.
+ * <p><b>Threads.</b> Thread-safe. It neither blocks nor runs application code.
  */
 public interface ResultCache {
 
-    /** Keeps nothing. */
+    /** A cache that stores nothing. */
     ResultCache NONE =
             new ResultCache() {
                 @Override
@@ -28,10 +28,10 @@ public interface ResultCache {
             };
 
     /**
-     * What a result depends on.
+     * The inputs that determine a result.
      *
      * @param function the function's name
-     * @param version its version, in one spelling
+     * @param version the normalized version
      * @param args the positional arguments
      * @param kwargs the named arguments
      */
@@ -42,24 +42,24 @@ public interface ResultCache {
         }
     }
 
-    /** The result that is kept for a key. */
+    /** Returns the cached result for a key. */
     Optional<Payload> find(Key key);
 
     /**
-     * Reserves the place of a result that is about to be computed. What is invalidated meanwhile is
-     * not kept.
+     * Reserves the entry for a result that is about to be computed. If the entry is invalidated
+     * meanwhile, the result is not stored.
      *
-     * @return empty if somebody computes it already
+     * @return empty if another call holds the reservation
      */
     Optional<Place> reserve(Key key, Cacheability how);
 
-    /** The place of a result that is being computed; to be closed in any case. */
+    /** The reservation of an entry; it must always be closed. */
     interface Place extends AutoCloseable {
 
-        /** Puts the result there. */
+        /** Stores the result. */
         void keep(Payload result);
 
-        /** Gives the place up; nothing happens if there is a result. */
+        /** Releases the reservation; a stored result stays. */
         @Override
         void close();
     }

@@ -9,11 +9,11 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 
 /**
- * The node around RPC.
+ * The node's services that RPC uses.
  *
- * @param memory the budget for what is kept on the heap
- * @param requestMemory the account of open requests in it
- * @param idempotencyMemory the account of values that providers remember under idempotency keys
+ * @param memory the node's heap budget
+ * @param requestMemory the account of open requests
+ * @param idempotencyMemory the account of values stored under idempotency keys
  */
 public record RpcHost(
         RpcSettings settings,

@@ -5,22 +5,22 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The limits of RPC.
+ * The limits and timeouts of RPC.
  *
- * @param maxParallel how many commands of one request run at a time
- * @param maxCommands how many commands one request may have
- * @param maxRequests how many requests may be open at a time
- * @param requestTimeout how long a request may take that says nothing else
- * @param commandTimeout how long a command may run that says nothing else
- * @param maxAttempts how many providers are tried for one command
- * @param concurrency how many invocations of one provider run at a time unless it says otherwise
- * @param maxWaiting how many invocations may wait for one provider
- * @param keyWindow how many idempotency keys a provider remembers
- * @param keyTime how long it remembers them
- * @param progressInterval the longest silence of a running command whose progress is published
- * @param maxEventWaits how many events commands may wait for at a time
- * @param eventTimeout how long a command waits for an event unless it says otherwise
- * @param durable the limits of requests that outlive the node
+ * @param maxParallel the maximum number of running commands per request
+ * @param maxCommands the maximum number of commands per request
+ * @param maxRequests the maximum number of open requests
+ * @param requestTimeout the default timeout of a request
+ * @param commandTimeout the default timeout of a command
+ * @param maxAttempts the maximum number of providers tried per command
+ * @param concurrency the default limit of running invocations per provider
+ * @param maxWaiting the maximum number of waiting invocations per provider
+ * @param keyWindow the maximum number of idempotency keys per provider
+ * @param keyTime the retention time of an idempotency key
+ * @param progressInterval the interval at which a silent command's progress is repeated
+ * @param maxEventWaits the maximum number of awaited events
+ * @param eventTimeout the default timeout of an awaited event
+ * @param durable the limits of durable requests
  */
 public record RpcSettings(
         int maxParallel,
@@ -57,7 +57,6 @@ public record RpcSettings(
         Objects.requireNonNull(durable, "durable");
     }
 
-    /** What a node has that configures nothing. */
     public static RpcSettings defaults() {
         return new RpcSettings(
                 256,
@@ -81,7 +80,7 @@ public record RpcSettings(
         return bounded(request.timeout().orElse(requestTimeout));
     }
 
-    /** A time that a caller chose, cut down to the longest that is reckoned with. */
+    /** Caps a caller's duration at one year. */
     public static Duration bounded(Duration chosen) {
         return chosen.compareTo(MAX_DURATION) > 0 ? MAX_DURATION : chosen;
     }

@@ -21,7 +21,6 @@ import io.mpreg.engine.rpc.provider.FunctionFailureLog;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.run.RequestFailures;
 import io.mpreg.engine.rpc.spi.RpcHost;
-import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,21 +32,20 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one provider of a function that topics call.
+ * One provider's subscription, which turns each message into a call of its function.
  *
- * <p>A message without a guarantee is a call as {@code rpc.call} makes it; as many as the provider
- * takes run at a time, further ones wait here. Every other message is a call that is kept until it
- * has its result; it is tried again until the node has taken it.
+ * <p>A message without a guarantee becomes an ordinary call; beyond the provider's concurrency it
+ * waits here. Any other message becomes a durable request, whose submission is retried until the
+ * node accepts it.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class TopicTrigger implements BatchedListener {
 
-    private static final Logger LOG = System.getLogger(TopicTrigger.class.getName());
     private static final String COMMAND = "call";
     private static final int MAX_PAUSE_S = 60;
 
-    /** Failures that trying again does not mend. */
+    /** Errors that a retry cannot resolve. */
     private static final Set<ErrorCode> PERMANENT =
             Set.of(
                     ErrorCode.BAD_REQUEST,
@@ -57,7 +55,7 @@ final class TopicTrigger implements BatchedListener {
                     ErrorCode.PAYLOAD_TOO_LARGE,
                     ErrorCode.CALL_TIMED_OUT);
 
-    private final TopicTriggers calls;
+    private final TopicTriggers triggers;
     private final RpcHost host;
     private final FunctionOffer offer;
     private final Caller provider;
@@ -66,18 +64,20 @@ final class TopicTrigger implements BatchedListener {
     private final FunctionFailureLog lost;
     // Guarded by this.
     private final ArrayDeque<UnifiedMessage> waiting = new ArrayDeque<>();
-    private @Nullable Subscription place;
+    private @Nullable Subscription source;
     private int running;
     private boolean absent;
     private boolean closed;
 
     /**
-     * @param provider who provides the function
+     * Creates a trigger that is not yet subscribed.
+     *
+     * @param provider the function's provider
      * @param topics publishes on behalf of the provider
      */
-    TopicTrigger(TopicTriggers calls, FunctionOffer offer, Caller provider, TopicClient topics) {
-        this.calls = calls;
-        this.host = calls.host();
+    TopicTrigger(TopicTriggers triggers, FunctionOffer offer, Caller provider, TopicClient topics) {
+        this.triggers = triggers;
+        this.host = triggers.host();
         this.offer = offer;
         this.provider = provider;
         this.topics = topics;
@@ -90,11 +90,11 @@ final class TopicTrigger implements BatchedListener {
         return offer;
     }
 
-    /** Takes the subscription that brings the messages. */
+    /** Takes ownership of the subscription. */
     void subscribed(Subscription subscription) {
         boolean over;
         synchronized (this) {
-            place = subscription;
+            source = subscription;
             over = closed;
         }
         if (over) {
@@ -102,7 +102,7 @@ final class TopicTrigger implements BatchedListener {
         }
     }
 
-    /** Takes only messages with a guarantee from now on: the provider has gone. */
+    /** Marks the provider as gone; only messages with a guarantee are accepted from now on. */
     synchronized void absent() {
         absent = true;
         waiting.forEach(message -> host.requestMemory().release(message.payload().weight()));
@@ -114,7 +114,7 @@ final class TopicTrigger implements BatchedListener {
         synchronized (this) {
             absent();
             closed = true;
-            open = place;
+            open = source;
         }
         if (open != null) {
             open.close();
@@ -133,7 +133,7 @@ final class TopicTrigger implements BatchedListener {
         }
     }
 
-    // ---- calls of the moment
+    // ---- ordinary calls
 
     private boolean admit(UnifiedMessage message) {
         boolean full;
@@ -157,7 +157,9 @@ final class TopicTrigger implements BatchedListener {
                     message,
                     MpregException.of(
                             ErrorCode.LIMIT_REACHED,
-                            "the provider is busy, and " + host.settings().maxWaiting() + " wait"));
+                            "the provider is busy, and "
+                                    + host.settings().maxWaiting()
+                                    + " messages are waiting"));
         }
         return false;
     }
@@ -165,7 +167,7 @@ final class TopicTrigger implements BatchedListener {
     private void call(UnifiedMessage message) {
         CompletableFuture<RpcResult> result;
         try {
-            result = calls.requests().accept(request(message), caller(message)).result();
+            result = triggers.requests().accept(request(message), caller(message)).result();
         } catch (MpregException e) {
             result = CompletableFuture.failedFuture(e);
         }
@@ -214,21 +216,21 @@ final class TopicTrigger implements BatchedListener {
         }
     }
 
-    // ---- calls that are kept
+    // ---- durable calls
 
     private void submit(UnifiedMessage message, int tries) {
-        Optional<ResultPublication> onward =
+        Optional<ResultPublication> publication =
                 offer.spec()
                         .publishTo()
                         .map(topic -> ResultPublication.of(offer, topic, message, provider));
         CompletableFuture<String> stored;
         try {
             stored =
-                    calls.durable()
+                    triggers.durable()
                             .submit(
                                     request(message).requestId(id(message)),
                                     caller(message),
-                                    onward);
+                                    publication);
         } catch (MpregException e) {
             stored = CompletableFuture.failedFuture(e);
         }
@@ -257,13 +259,13 @@ final class TopicTrigger implements BatchedListener {
                         () -> host.platform().workers().execute(() -> submit(message, tries + 1)));
     }
 
-    /** The same for the same message, so that it is one call however often it comes. */
+    /** Derives the request id from the message id, so that a redelivery causes no second call. */
     private String id(UnifiedMessage message) {
         UUID function = UUID.nameUUIDFromBytes(offer.name().getBytes(StandardCharsets.UTF_8));
         return message.id() + "-" + function;
     }
 
-    // ---- both
+    // ---- shared
 
     private RpcRequest request(UnifiedMessage message) {
         RpcRequest request =
@@ -280,9 +282,11 @@ final class TopicTrigger implements BatchedListener {
         return given.isBlank() ? message.id().toString() : given;
     }
 
-    /* The provider's application calls, for whoever has published. */
+    /*
+     * The call runs as the provider's application, with the publisher's principal.
+     */
     private ClientContext caller(UnifiedMessage message) {
-        return calls.context(
+        return triggers.context(
                 new Caller(
                         provider.application(),
                         message.headers().principal().orElse(""),

@@ -35,17 +35,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets topics call functions: the providers of a function share the messages of its topics, each of
- * which is one call.
+ * The node's topic triggers. The providers of a function share the messages of its topics, and each
+ * message causes one call.
  *
- * <p>When the last provider of a function has gone, the node goes on to take messages with a
- * guarantee for a while: their calls are kept, and run when there is a provider again.
+ * <p>After the last provider leaves, messages with a guarantee are still accepted for a while.
+ * Their calls are stored and run when a provider returns.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class TopicTriggers {
 
-    /** How long messages are taken for a function that nobody provides. */
+    /** The period during which messages are accepted for a function without providers. */
     static final Duration MAX_ABSENCE = Duration.ofMinutes(5);
 
     private static final Logger LOG = System.getLogger(TopicTriggers.class.getName());
@@ -58,25 +58,27 @@ public final class TopicTriggers {
     private volatile @Nullable Function<ClientContext, TopicClient> topics;
     private volatile boolean enabled;
     // Guarded by this.
-    private final Map<String, Set<TopicTrigger>> feeds = new HashMap<>();
+    private final Map<String, Set<TopicTrigger>> triggers = new HashMap<>();
     private final Map<String, Absent> absent = new HashMap<>();
     private boolean closed;
 
     /**
-     * The last provider of a function, which has gone.
+     * The trigger of a function whose last provider has left.
      *
-     * @param end when messages are not taken any more
+     * @param end the timer that closes the trigger
      */
-    private record Absent(TopicTrigger feed, Timers.Timer end) {
+    private record Absent(TopicTrigger trigger, Timers.Timer end) {
 
         void close() {
             end.cancel();
-            feed.close();
+            trigger.close();
         }
     }
 
     /**
-     * @param own the context of the node itself
+     * Creates an empty set of triggers.
+     *
+     * @param own the node's own context
      */
     public TopicTriggers(
             RpcHost host,
@@ -90,8 +92,10 @@ public final class TopicTriggers {
     }
 
     /**
-     * @param clients the node's pub/sub for a client of it
-     * @param on whether topics call functions at all
+     * Connects the triggers to pub/sub.
+     *
+     * @param clients creates a pub/sub client for a context
+     * @param on whether publications call functions
      */
     public void from(Function<ClientContext, TopicClient> clients, boolean on) {
         topics = clients;
@@ -111,10 +115,10 @@ public final class TopicTriggers {
     }
 
     /**
-     * Lets the topics of a function call it.
+     * Subscribes a function to its topics.
      *
-     * @param owner who provides it
-     * @return ends that
+     * @param owner the function's provider
+     * @return an action that closes the trigger
      */
     public Runnable open(FunctionOffer offer, ClientContext owner) {
         List<String> patterns = offer.spec().topics();
@@ -125,27 +129,30 @@ public final class TopicTriggers {
             return excluded(offer);
         }
         TopicClient client = client(owner.caller());
-        TopicTrigger feed = new TopicTrigger(this, offer, owner.caller(), client);
+        TopicTrigger trigger = new TopicTrigger(this, offer, owner.caller(), client);
         SubscriptionSpec spec =
                 SubscriptionSpec.of(patterns.toArray(String[]::new))
                         .group(name(offer), GroupChoice.LEAST_LOADED);
         try {
-            feed.subscribed(client.<Payload>subscribe(spec, Payload.class, feed));
+            trigger.subscribed(client.<Payload>subscribe(spec, Payload.class, trigger));
         } catch (MpregRequestException e) {
             throw MpregRequestException.field("topics", String.valueOf(e.getMessage()));
         }
         Absent before;
         synchronized (this) {
-            feeds.computeIfAbsent(offer.name(), name -> new HashSet<>()).add(feed);
+            triggers.computeIfAbsent(offer.name(), name -> new HashSet<>()).add(trigger);
             before = absent.remove(offer.name());
         }
         if (before != null) {
             before.close();
         }
-        return () -> close(feed);
+        return () -> close(trigger);
     }
 
-    /** Files the function where its topics would call it, so that explanations say why not. */
+    /**
+     * Registers a disabled interest, so that route explanations show why the function is not
+     * called.
+     */
     private Runnable excluded(FunctionOffer offer) {
         LOG.log(
                 Level.WARNING,
@@ -157,7 +164,7 @@ public final class TopicTriggers {
         return () -> patterns.forEach(pattern -> host.router().remove(pattern, interest));
     }
 
-    /** A function whose topics do not call it. */
+    /** The router entry of a disabled trigger. */
     private static final class Excluded implements Interest {
 
         private final String id;
@@ -182,19 +189,19 @@ public final class TopicTriggers {
         }
     }
 
-    private void close(TopicTrigger feed) {
-        String function = feed.offer().name();
+    private void close(TopicTrigger trigger) {
+        String function = trigger.offer().name();
         synchronized (this) {
-            Set<TopicTrigger> all = feeds.getOrDefault(function, new HashSet<>());
-            all.remove(feed);
+            Set<TopicTrigger> all = triggers.getOrDefault(function, new HashSet<>());
+            all.remove(trigger);
             if (all.isEmpty() && !closed) {
-                feeds.remove(function);
-                feed.absent();
-                absent.put(function, new Absent(feed, later(() -> over(feed))));
+                triggers.remove(function);
+                trigger.absent();
+                absent.put(function, new Absent(trigger, later(() -> over(trigger))));
                 return;
             }
         }
-        feed.close();
+        trigger.close();
     }
 
     private Timers.Timer later(Runnable action) {
@@ -203,14 +210,14 @@ public final class TopicTriggers {
                 .schedule(MAX_ABSENCE, () -> host.platform().workers().execute(action));
     }
 
-    private void over(TopicTrigger feed) {
+    private void over(TopicTrigger trigger) {
         synchronized (this) {
-            absent.values().removeIf(gone -> gone.feed() == feed);
+            absent.values().removeIf(gone -> gone.trigger() == trigger);
         }
-        feed.close();
+        trigger.close();
     }
 
-    /** The name that explanations show. */
+    /** Returns the group name, which route explanations show. */
     private static String name(FunctionOffer offer) {
         String name = offer.name();
         return "function "
@@ -219,10 +226,10 @@ public final class TopicTriggers {
                         : name.substring(0, MAX_NAME_LENGTH) + "#" + name.hashCode());
     }
 
-    /** Publishes what a kept call has returned. */
+    /** Publishes the value that a durable call returned. */
     public CompletionStage<PublishReceipt> publish(
-            ResultPublication onward, Payload value, String correlationId) {
-        return client(onward.by()).publishAsync(onward.publication(value, correlationId));
+            ResultPublication publication, Payload value, String correlationId) {
+        return client(publication.by()).publishAsync(publication.publication(value, correlationId));
     }
 
     private TopicClient client(Caller caller) {
@@ -234,19 +241,21 @@ public final class TopicTriggers {
         return known.apply(context(caller));
     }
 
-    /** On behalf of somebody, with payloads as they are, on threads of the node. */
+    /**
+     * Creates a context for a caller that passes payloads unchanged and uses the node's threads.
+     */
     ClientContext context(Caller caller) {
         return new ClientContext(caller, own.codec(), own.gate(), own.callbacks());
     }
 
-    /** Takes no messages any more. */
+    /** Closes all triggers. */
     public void close() {
         List<TopicTrigger> left = new ArrayList<>();
         List<Absent> gone;
         synchronized (this) {
             closed = true;
-            feeds.values().forEach(left::addAll);
-            feeds.clear();
+            triggers.values().forEach(left::addAll);
+            triggers.clear();
             gone = List.copyOf(absent.values());
             absent.clear();
         }

@@ -27,7 +27,7 @@ class CallTimeoutsTest {
     private final List<String> due = new ArrayList<>();
 
     @Test
-    void eachFallsDueAtItsTimeWithOneTimerForALine() {
+    void timeoutsOfOneDurationShareATimer() {
         timeouts.schedule(TIME, () -> due.add("a"));
         time.advance(Duration.ofSeconds(1));
         timeouts.schedule(TIME, () -> due.add("b"));
@@ -45,7 +45,7 @@ class CallTimeoutsTest {
     }
 
     @Test
-    void whatIsCalledOffDoesNotFallDue() {
+    void aCancelledTimeoutDoesNotFire() {
         Timers.Timer first = timeouts.schedule(TIME, () -> due.add("a"));
         timeouts.schedule(TIME, () -> due.add("b"));
         assertThat(first.cancel()).isTrue();
