@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The API of MPREG as a module: loaded once for MPREG and for every application that depends on it.
-     Belongs, with mpreg-api.jar beside it, in modules/mpreg/api/main of the server. -->
+     Put this file and mpreg-api.jar in modules/mpreg/api/main of the server. -->
 <module xmlns="urn:jboss:module:1.9" name="mpreg.api">
   <resources>
     <resource-root path="mpreg-api.jar"/>
@@ -14,7 +14,7 @@
     <module name="jakarta.json.api"/>
     <module name="jakarta.json.bind.api"/>
     <module name="org.eclipse.microprofile.config.api"/>
-    <!-- Where WildFly makes the proxies of the injected client; WFLYWELD0052 otherwise. -->
+    <!-- WildFly needs these modules to create the injected client's proxies, and reports WFLYWELD0052 without them. -->
     <module name="org.jboss.weld.api"/>
     <module name="org.jboss.weld.core"/>
     <module name="org.jboss.weld.spi"/>

@@ -1,4 +1,4 @@
-// The desk's page: shows /desk/api/summary, again and again until it is complete.
+// The desk's page: polls /desk/api/summary and shows it, less often once it is complete.
 
 const $ = (id) => document.getElementById(id);
 const whole = new Intl.NumberFormat("en");

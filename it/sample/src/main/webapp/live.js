@@ -1,4 +1,4 @@
-// The page's own client of the node: hears earthquakes by topic, and calls a function of the desk.
+// The page's own client of the node: subscribes to earthquakes, and calls a function of the desk.
 
 import { connect } from "/mpreg/mpreg.js";
 

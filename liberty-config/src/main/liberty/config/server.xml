@@ -22,8 +22,8 @@
   <variable name="https.port" defaultValue="-1"/>
   <httpEndpoint id="defaultHttpEndpoint" host="${http.host}" httpPort="${http.port}" httpsPort="${https.port}"/>
 
-  <!-- MPREG may carry the connections of its Java clients over the server's streams; what somebody does not read ends with
-       the connection. -->
+  <!-- MPREG may carry the connections of its Java clients over the server's streams. The write timeout drops clients
+       that stop reading. -->
   <webContainer upgradewritetimeout="10000"/>
   <variable name="mpreg.transport.streams" defaultValue="true"/>
 

@@ -1,11 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Certificates of clients, beside names and passwords; needs tls.xml. The CN of a certificate is the name of the user. -->
+<!-- Client certificates, in addition to passwords; needs tls.xml. The CN of a certificate is the name of the user. -->
 <server>
   <featureManager>
     <feature>appSecurity-5.0</feature>
   </featureManager>
 
-  <!-- Whose certificates are trusted. -->
+  <!-- The trust store for client certificates. -->
   <variable name="tls.clients" defaultValue="${server.config.dir}/clients.p12"/>
   <variable name="tls.clients-password" defaultValue=""/>
 

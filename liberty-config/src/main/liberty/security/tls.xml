@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- TLS with a certificate of one's own. Belongs, adapted, in configDropins/defaults of the server. -->
+<!-- TLS with your own certificate. Adapt this file and put it in configDropins/defaults of the server. -->
 <server>
   <featureManager>
     <feature>transportSecurity-1.0</feature>
@@ -7,7 +7,7 @@
 
   <variable name="https.port" value="9443"/>
   <variable name="tls.key-store" defaultValue="${server.config.dir}/node.p12"/>
-  <!-- In variables/tls.key-store-password of the server, or {aes}... -->
+  <!-- Put the password in the server's variables/tls.key-store-password, or give it encrypted as {aes}... -->
   <variable name="tls.key-store-password" defaultValue=""/>
 
   <keyStore id="defaultKeyStore" location="${tls.key-store}" password="${tls.key-store-password}" type="PKCS12"/>

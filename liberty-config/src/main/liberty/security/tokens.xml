@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- MicroProfile JWT, beside names and passwords. The claim "upn" is the name of the user, "groups" has the roles. -->
+<!-- MicroProfile JWT, in addition to passwords. The claim "upn" is the name of the user, "groups" has the roles. -->
 <server>
   <featureManager>
     <feature>appSecurity-5.0</feature>

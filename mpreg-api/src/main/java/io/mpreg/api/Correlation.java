@@ -6,39 +6,42 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The correlation id under which the calling thread works. MPREG sets it while it runs a listener,
- * a consumer or a function, and everything that is sent on that thread without a correlation id of
- * its own carries it, so that one timeline shows what one action caused.
+ * The correlation id of the calling thread. MPREG sets it while a listener, consumer or function
+ * runs. Messages and requests sent on that thread inherit it unless they have their own, so one
+ * timeline shows all effects of one action.
  *
- * <p>Another thread does not have it by itself. Hand it over:
+ * <p>Other threads do not inherit the id. Pass it on explicitly:
  *
  * <pre>{@code
  * String id = Correlation.current().orElseThrow();
  * executor.execute(() -> Correlation.run(id, () -> mpreg.topics().publish("orders.checked", order)));
  * }</pre>
  *
- * <p><b>Threads.</b> Each thread has its own.
+ * <p><b>Threads.</b> Each thread has its own id.
  *
  * @since 0.1
  */
 public final class Correlation {
 
-    /* Holds one element, so that setting it costs no look-up in the thread's table. */
+    /*
+     * A one-element array, so that reading and replacing the id take one thread-local look-up.
+     */
     private static final ThreadLocal<@Nullable Object[]> CURRENT =
             ThreadLocal.withInitial(() -> new Object[1]);
 
-    /** How many characters a correlation id may have. */
     private static final int MAX_LENGTH = 256;
 
     private Correlation() {}
 
-    /* Null for one that no node takes, which a message of an earlier version may have. */
+    /*
+     * Returns the id as text, or null if nodes would refuse it. Messages from an earlier version may have such ids.
+     */
     private static @Nullable String text(@Nullable Object id) {
         String text = id == null ? "" : id.toString();
         return text.isBlank() || text.length() > MAX_LENGTH ? null : text;
     }
 
-    /** The correlation id under which the calling thread works, if there is one. */
+    /** Returns the correlation id of the calling thread, if it has one. */
     public static Optional<String> current() {
         return Optional.ofNullable(text(CURRENT.get()[0]));
     }
@@ -64,12 +67,12 @@ public final class Correlation {
     }
 
     /**
-     * Puts the calling thread under a correlation id; for those who run listeners and functions,
-     * many a second.
+     * Sets the correlation id of the calling thread without allocating. This is for code that
+     * dispatches to listeners and functions; applications use {@link #run}.
      *
-     * @param correlationId its {@code toString} is the id, made only when somebody asks; null for
+     * @param correlationId an object whose {@code toString}, called on demand, is the id; null for
      *     none
-     * @return what {@link #leave} takes
+     * @return the previous value, to be passed to {@link #leave}
      */
     public static @Nullable Object enter(@Nullable Object correlationId) {
         @Nullable Object[] current = CURRENT.get();
@@ -78,12 +81,12 @@ public final class Correlation {
         return before;
     }
 
-    /** Ends what {@link #enter} began. */
+    /** Restores the value that {@link #enter} returned. */
     public static void leave(@Nullable Object before) {
         CURRENT.get()[0] = before;
     }
 
-    /** Headers with the current correlation id, unless they have one or there is none. */
+    /** Returns the headers with the thread's correlation id added, unless they already have one. */
     public static Headers onto(Headers headers) {
         Object id = CURRENT.get()[0];
         if (id == null || headers.values().containsKey(Headers.CORRELATION_ID)) {

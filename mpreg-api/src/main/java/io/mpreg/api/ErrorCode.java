@@ -6,18 +6,20 @@ import java.util.Optional;
 
 /**
  * The stable codes of MPREG's errors. A code never changes its meaning; {@code
- * docs/reference/messages.md} says for each what to do.
+ * docs/reference/messages.md} gives the remedy for each.
  *
  * @since 0.1
  */
 public enum ErrorCode {
-    /** Nobody provides the function that a command names. */
+    /** The function has no provider. */
     UNKNOWN_FUNCTION("MPREG-1001"),
-    /** A request's graph is broken: a duplicate or unknown name, a cycle, too many commands. */
+    /**
+     * The graph of a request is invalid: a duplicate or unknown name, a cycle, too many commands.
+     */
     BAD_GRAPH("MPREG-1002"),
     /** The function ran and failed. */
     EXECUTION_FAILED("MPREG-1003"),
-    /** A call or one of its commands ran out of time. */
+    /** A call or one of its commands timed out. */
     CALL_TIMED_OUT("MPREG-1004"),
     /** The call was cancelled. */
     CANCELLED("MPREG-1005"),
@@ -30,13 +32,13 @@ public enum ErrorCode {
     BAD_REQUEST("MPREG-1400"),
     /** The caller is not authenticated. */
     NOT_AUTHENTICATED("MPREG-1401"),
-    /** The caller may not do this. */
+    /** The caller lacks permission for the operation. */
     FORBIDDEN("MPREG-1403"),
-    /** What the request names does not exist. */
+    /** The object that the request names does not exist. */
     NOT_FOUND("MPREG-1404"),
-    /** The operation did not finish in its time. */
+    /** The operation timed out. */
     TIMED_OUT("MPREG-1408"),
-    /** The request contradicts what is there. */
+    /** The request conflicts with the current state. */
     CONFLICT("MPREG-1409"),
     /** The payload is larger than the node accepts. */
     PAYLOAD_TOO_LARGE("MPREG-1413"),
@@ -54,14 +56,14 @@ public enum ErrorCode {
 
     /** Stable storage refused a write or a read. */
     STORAGE("MPREG-3001"),
-    /** Stable storage holds something that was never written so. */
+    /** A file on stable storage is damaged. */
     STORAGE_CORRUPT("MPREG-3002"),
     /** Another process uses the storage folder. */
     STORAGE_LOCKED("MPREG-3003"),
     /** Stable storage is full. */
     STORAGE_FULL("MPREG-3004"),
 
-    /** The other side does not keep to the protocol. */
+    /** The peer violates the protocol. */
     PROTOCOL("MPREG-4001");
 
     private static final Map<String, ErrorCode> BY_ID = new HashMap<>();
@@ -78,12 +80,12 @@ public enum ErrorCode {
         this.id = id;
     }
 
-    /** The code as users see it, such as {@code MPREG-1400}. */
+    /** Returns the code as users see it, such as {@code MPREG-1400}. */
     public String id() {
         return id;
     }
 
-    /** The code with that id, if this version knows it. */
+    /** Returns the code with that id, if this version knows it. */
     public static Optional<ErrorCode> of(String id) {
         return Optional.ofNullable(BY_ID.get(id));
     }

@@ -1,19 +1,28 @@
 package io.mpreg.api;
 
 /**
- * What a sender is promised about the delivery of a message.
+ * The delivery guarantee of a message.
  *
  * @since 0.1
  */
 public enum Guarantee {
-    /** To those who are there now; may be lost. */
+    /** Delivery to the current receivers only; the message may be lost. */
     FIRE_AND_FORGET,
-    /** Delivered again until it is acknowledged once. */
+    /** Redelivery until one receiver acknowledges. */
     AT_LEAST_ONCE,
-    /** To everyone registered at the time of sending; done when all have acknowledged. */
+    /**
+     * Delivery to all receivers registered at the time of sending; complete when all have
+     * acknowledged.
+     */
     BROADCAST,
-    /** To everyone registered; done when a number of distinct receivers has acknowledged. */
+    /**
+     * Delivery to all registered receivers; complete when a given number of distinct receivers have
+     * acknowledged.
+     */
     QUORUM,
-    /** At least once, and the receiver's side drops what it has acknowledged before. */
+    /**
+     * At-least-once delivery with deduplication on the receiving side: a message that was
+     * acknowledged before is dropped.
+     */
     EXACTLY_ONCE
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The named strings that travel beside a payload.
+ * The named strings that accompany a payload.
  *
  * <p><b>Threads.</b> Immutable.
  *
@@ -14,16 +14,16 @@ import java.util.Optional;
  */
 public record Headers(Map<String, String> values) {
 
-    /** The header that ties together everything that one action caused. */
+    /** The header that links all effects of one action. */
     public static final String CORRELATION_ID = "correlationId";
 
     /** The header of the W3C trace context. */
     public static final String TRACE_PARENT = "traceparent";
 
     /**
-     * The header that names who sent a message over a connection, as the server has authenticated
-     * them. The node sets it; what a client puts there does not count. Absent where nobody was
-     * authenticated, and on messages of applications in the server, unless they set it.
+     * The header with the authenticated sender of a message that came over a connection. The node
+     * sets it and ignores any value from the client. It is absent for unauthenticated senders, and
+     * for applications in the server unless they set it.
      */
     public static final String PRINCIPAL = "principal";
 
@@ -34,34 +34,34 @@ public record Headers(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** One header. */
+    /** Creates headers with one entry. */
     public static Headers of(String name, String value) {
         return new Headers(Map.of(name, value));
     }
 
-    /** The value of a header, if it is there. */
+    /** Returns the value of a header, if it is there. */
     public Optional<String> get(String name) {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** The correlation id, if there is one. */
+    /** Returns the correlation id, if there is one. */
     public Optional<String> correlationId() {
         return get(CORRELATION_ID);
     }
 
-    /** These headers and one more, which replaces one of the same name. */
+    /** Returns a copy with a header added or replaced. */
     public Headers with(String name, String value) {
         Map<String, String> more = new HashMap<>(values);
         more.put(name, value);
         return new Headers(more);
     }
 
-    /** Who sent it, if the sender was authenticated. */
+    /** Returns the sender's name, if the sender was authenticated. */
     public Optional<String> principal() {
         return get(PRINCIPAL);
     }
 
-    /** These headers without one of that name. */
+    /** Returns these headers without the named one. */
     public Headers without(String name) {
         if (!values.containsKey(name)) {
             return this;
@@ -71,7 +71,7 @@ public record Headers(Map<String, String> values) {
         return new Headers(fewer);
     }
 
-    /** Whether every one of the given headers is here with the same value. */
+    /** Returns whether every one of the given headers is here with the same value. */
     public boolean contains(Map<String, String> filter) {
         return values.entrySet().containsAll(filter.entrySet());
     }

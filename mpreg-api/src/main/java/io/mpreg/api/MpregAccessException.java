@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The caller is not known or not allowed to do this.
+ * The caller is not authenticated or lacks permission.
  *
  * @since 0.1
  */

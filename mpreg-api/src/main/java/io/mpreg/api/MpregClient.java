@@ -10,7 +10,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 
 /**
- * The front door of MPREG: one object that reaches all four systems of a node.
+ * The entry point to the RPC, topics, queues and cache of a node.
  *
  * <pre>{@code
  * @Inject MpregClient mpreg;
@@ -23,52 +23,52 @@ import io.mpreg.api.topic.TopicClient;
  * }
  * }</pre>
  *
- * <p>How the client reaches its node is no concern of the caller: the same interface works in the
- * node's own server, through a bridge, and over WebSocket; {@link #attachment()} tells which.
+ * <p>The same interface works in the node's own server, through the bridge, and over WebSocket; see
+ * {@link #attachment()}. A node stands alone: it shares no functions, messages or entries with
+ * other nodes.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * <p><b>Transactions.</b> No operation joins the caller's transaction.
  *
- * <p><b>Failure.</b> Every operation fails with a {@link MpregException} that carries a code, never
- * with another type. An injected client can be used before its node is up: an operation then waits
- * a bounded time and fails with {@link ErrorCode#UNAVAILABLE}.
+ * <p><b>Failure.</b> Operations fail with an {@link MpregException}, which carries a code. An
+ * injected client may be used before its node is up: an operation then waits for {@code
+ * mpreg.client.patience} before it fails with {@link ErrorCode#UNAVAILABLE}.
  *
  * @since 0.1
  */
 public interface MpregClient {
 
-    /** Calls functions and graphs of functions, and serves them. */
+    /** Returns the client that calls and provides functions. */
     RpcClient rpc();
 
-    /** Publishes to topics and subscribes to patterns of them. */
+    /** Returns the client that publishes and subscribes. */
     TopicClient topics();
 
-    /** Sends to queues and consumes from them. */
+    /** Returns the client that sends to queues and consumes from them. */
     QueueClient queues();
 
     /**
-     * The cache region of that name; it comes into being with the first write.
+     * Returns the client of a cache region. The first write creates the region.
      *
      * @param region 1 to 200 characters of the topic grammar
      */
     CacheClient cache(String region);
 
-    /** Looks at what the node did and how it is. */
+    /** Returns the client for timelines, health and metrics. */
     MonitorClient monitor();
 
     /**
-     * Who would receive a publication on this topic, in all systems, and why; nothing is sent.
-     * Queues are among them, which a publication reaches with a guarantee, and {@code sendVia}
-     * always.
+     * Lists the receivers of a publication on this topic in all systems, with reasons, and sends
+     * nothing. The list includes bound queues, which {@code sendVia} always reaches and a
+     * publication reaches only with a guarantee.
      *
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if the topic is not valid
      */
     Explanation explain(String topic);
 
     /**
-     * Who would receive a message of a kind on this topic, and why; without a kind it is a
-     * publication.
+     * Lists the receivers of a message of the given kind on this topic, with reasons.
      *
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if the topic is not valid
      */
@@ -77,8 +77,8 @@ public interface MpregClient {
     }
 
     /**
-     * Who would receive a publication with a guarantee on this topic, and why: with every one but
-     * {@link Guarantee#FIRE_AND_FORGET} also the queues that are bound to it.
+     * Lists the receivers of a publication with the given guarantee, with reasons. Every guarantee
+     * except {@link Guarantee#FIRE_AND_FORGET} includes the queues bound to the topic.
      *
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if the topic is not valid
      */
@@ -86,14 +86,14 @@ public interface MpregClient {
         throw new UnsupportedOperationException("this client explains publications only");
     }
 
-    /** Reads and changes the routing policies of the node. */
+    /** Returns the client that reads and changes the node's routing policies. */
     default RoutingClient routing() {
         throw new UnsupportedOperationException("this client has no access to routing policies");
     }
 
-    /** The node that this client talks to. */
+    /** Returns the node that this client talks to. */
     NodeInfo node();
 
-    /** The way this client reaches its node. */
+    /** Returns the way this client reaches its node. */
     Attachment attachment();
 }

@@ -18,7 +18,10 @@ public final class MpregConfigException extends MpregException {
         super(code, message, details, cause);
     }
 
-    /** A configuration with these problems, each naming its key, the value and what is valid. */
+    /**
+     * Creates the exception from a list of problems. Each should name the key, its value and the
+     * valid values.
+     */
     public static MpregConfigException of(List<String> problems) {
         return new MpregConfigException(
                 ErrorCode.BAD_CONFIGURATION,

@@ -4,13 +4,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root of everything that MPREG throws: a code, what went wrong, where, and what to do.
+ * The base class of MPREG's exceptions. Each has a stable code and a message with the problem, its
+ * place and its remedy.
  *
- * <p>The same types are thrown by blocking operations and carried by failed completion stages,
- * wherever the node is. A message that came from a node never holds a stack trace of it.
+ * <pre>{@code
+ * try {
+ *     mpreg.queues().purge("invoices");
+ * } catch (MpregException e) {
+ *     if (e.code() != ErrorCode.NOT_FOUND) {
+ *         throw e;
+ *     }
+ * }
+ * }</pre>
  *
- * <p><b>Transactions.</b> A runtime exception without an {@code ApplicationException} rule: an EJB
- * that lets one pass rolls back its transaction.
+ * <p>Blocking operations and completion stages fail with the same types, wherever the node is. A
+ * message from a node never contains the node's stack trace.
+ *
+ * <p><b>Transactions.</b> This is a runtime exception without {@code ApplicationException}: an EJB
+ * that does not catch it rolls back its transaction.
  *
  * @since 0.1
  */
@@ -29,9 +40,10 @@ public class MpregException extends RuntimeException {
     }
 
     /**
-     * @param traced whether it gets a stack trace, which costs more than the rest of it; without
-     *     one it takes no suppressed exceptions either, so that it never changes and can be thrown
-     *     again
+     * Creates an exception with or without a stack trace.
+     *
+     * @param traced whether to fill in the costly stack trace. Without one, suppression is disabled
+     *     too, so the exception is immutable and reusable
      */
     MpregException(
             ErrorCode code,
@@ -44,27 +56,30 @@ public class MpregException extends RuntimeException {
         this.details = Map.copyOf(details);
     }
 
-    /** The stable code. */
+    /** Returns the stable code. */
     public ErrorCode code() {
         return code;
     }
 
-    /** Facts for programs, such as {@code field} and {@code reason}: JSON values by name. */
+    /**
+     * Returns machine-readable details, such as {@code field} and {@code reason}, as JSON values by
+     * name.
+     */
     public Map<String, Object> details() {
         return details;
     }
 
-    /** The exception of the type that belongs to a code. */
+    /** Creates an exception of the type that belongs to the code. */
     public static MpregException of(ErrorCode code, String message) {
         return of(code, message, Map.of());
     }
 
-    /** The exception of the type that belongs to a code. */
+    /** Creates an exception of the type that belongs to the code. */
     public static MpregException of(ErrorCode code, String message, Map<String, ?> details) {
         return of(code, message, details, null);
     }
 
-    /** The exception of the type that belongs to a code. */
+    /** Creates an exception of the type that belongs to the code. */
     public static MpregException of(
             ErrorCode code, String message, Map<String, ?> details, @Nullable Throwable cause) {
         return switch (code) {

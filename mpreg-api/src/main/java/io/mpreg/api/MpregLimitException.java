@@ -23,9 +23,9 @@ public final class MpregLimitException extends MpregException {
     }
 
     /**
-     * A limit that is reached.
+     * Creates the exception for a limit.
      *
-     * @param message what is full, and its name
+     * @param message a text that names the full resource
      * @param limit the configured limit
      */
     public static MpregLimitException of(String message, long limit) {
@@ -34,18 +34,21 @@ public final class MpregLimitException extends MpregException {
     }
 
     /**
-     * The refusal of something that may be tried again. It has no stack trace, so that refusing
-     * costs little where it happens most: under more load than can be taken.
+     * Creates the refusal of a request that may be retried. It has no stack trace, which keeps
+     * refusals cheap under overload.
      *
-     * @param message what is full, and its name
+     * @param message a text that names the full resource
      * @param limit the configured limit
-     * @param retryAfterMs when to try again, in milliseconds
+     * @param retryAfterMs the advised delay before a retry, in milliseconds
      */
     public static MpregLimitException refusal(String message, long limit, long retryAfterMs) {
         return refusal(message, Map.of("limit", limit, "retryAfterMs", retryAfterMs));
     }
 
-    /** The same with facts of one's own, {@code limit} and {@code retryAfterMs} among them. */
+    /**
+     * Creates a refusal without a stack trace. The details should include {@code limit} and {@code
+     * retryAfterMs}.
+     */
     public static MpregLimitException refusal(String message, Map<String, ?> details) {
         return new MpregLimitException(message, details);
     }

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other side of a connection does not keep to the protocol.
+ * The peer of a connection violates the protocol.
  *
  * @since 0.1
  */

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request cannot be carried out as it stands; sending it again unchanged fails again.
+ * The request cannot be carried out as it is. An unchanged retry fails again.
  *
  * @since 0.1
  */
@@ -17,7 +17,7 @@ public final class MpregRequestException extends MpregException {
         super(code, message, details, cause);
     }
 
-    /** A request whose field is wrong: {@link ErrorCode#BAD_REQUEST} with field and reason. */
+    /** Creates a {@link ErrorCode#BAD_REQUEST} for an invalid field. */
     public static MpregRequestException field(String field, String reason) {
         return new MpregRequestException(
                 ErrorCode.BAD_REQUEST,
@@ -26,7 +26,7 @@ public final class MpregRequestException extends MpregException {
                 null);
     }
 
-    /** A request that names something which is not there: {@link ErrorCode#NOT_FOUND}. */
+    /** Creates a {@link ErrorCode#NOT_FOUND} for a missing object. */
     public static MpregRequestException notFound(String kind, String name) {
         return new MpregRequestException(
                 ErrorCode.NOT_FOUND,

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call or its graph failed for a reason that lies in the call, the function or its providers.
+ * A call failed because of its graph, its function or its providers, or was cancelled.
  *
  * @since 0.1
  */

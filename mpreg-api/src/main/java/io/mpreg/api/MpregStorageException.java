@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stable storage failed: the message says which file, where in it, and what to do.
+ * Stable storage failed. The message names the file, the position and the remedy.
  *
  * @since 0.1
  */

@@ -3,7 +3,8 @@ package io.mpreg.api;
 import java.util.Locale;
 
 /**
- * The six systems of a node that are told apart in routing and monitoring.
+ * The systems that routing and monitoring distinguish. {@link #FEDERATION} is reserved: a node
+ * stands alone.
  *
  * @since 0.1
  */
@@ -21,12 +22,12 @@ public enum MpregSystem {
         this.trackingPrefix = trackingPrefix;
     }
 
-    /** What the tracking ids of this system begin with. */
+    /** Returns the prefix of this system's tracking ids. */
     public String trackingPrefix() {
         return trackingPrefix;
     }
 
-    /** The name in lower case, as it stands in configuration keys and on the wire. */
+    /** Returns the lower-case name used in configuration keys and on the wire. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

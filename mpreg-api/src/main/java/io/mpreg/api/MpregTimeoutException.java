@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation did not finish in its time; whether it took effect is unknown.
+ * An operation timed out. It may or may not have taken effect.
  *
  * @since 0.1
  */

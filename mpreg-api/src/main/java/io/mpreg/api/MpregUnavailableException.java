@@ -4,7 +4,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No node answers: none is there, or it is starting or stopping. Trying again later is safe.
+ * No node answers: there is none, it is starting or stopping, or the connection was lost. The
+ * operation may be retried later. A request that was in flight when its connection broke may
+ * already have taken effect.
  *
  * @since 0.1
  */

@@ -5,8 +5,10 @@ import java.util.Objects;
 /**
  * The identity of a node.
  *
+ * <p><b>Threads.</b> Immutable.
+ *
  * @param node the node's stable id
- * @param cluster the id of its cluster
+ * @param cluster its configured cluster id; nodes with the same id do not connect to each other
  * @param version the version of MPREG that it runs
  * @since 0.1
  */

@@ -9,28 +9,31 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a message as it travels: bytes and what they are. Nothing between the sender and the
- * receiver looks inside.
+ * The body of a message in transit: bytes and their media type.
  *
- * <p>A payload may be made of an immutable value, which then travels by reference within one
- * process: its bytes are made when somebody asks for them, and not at all where nobody does.
+ * <pre>{@code
+ * mpreg.topics().publish("scans.new", new Payload("image/png", bytes));
+ * }</pre>
  *
- * <p><b>Ownership.</b> The bytes belong to the payload: who makes one does not change the array
- * afterwards, and who reads one does not write to it. They are not copied.
+ * <p>A payload may also wrap an immutable value, which is passed by reference within one process
+ * and encoded only on demand.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Ownership.</b> The bytes are not copied. Neither the creator nor a reader may modify the
+ * array.
+ *
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
 public final class Payload {
 
-    /** The media type of JSON, which is what values are encoded to unless they say otherwise. */
+    /** The media type of JSON, the default encoding of values. */
     public static final String JSON = "application/json";
 
     /** The JSON value {@code null}. */
     public static final Payload NULL = json("null");
 
-    /** The most bytes that one character of text or one digit of a number becomes in JSON. */
+    /** Maximum size of one character in JSON. */
     private static final int MAX_BYTES_PER_CHAR = 6;
 
     private static final int SCALAR = 24;
@@ -40,7 +43,7 @@ public final class Payload {
     private final @Nullable Deferred deferred;
 
     /**
-     * A payload of bytes.
+     * Creates a payload of bytes.
      *
      * @param contentType the media type, such as {@code application/json}
      * @param bytes the content
@@ -57,22 +60,22 @@ public final class Payload {
         this.deferred = deferred;
     }
 
-    /** A payload of one JSON value in UTF-8. */
+    /** Creates a payload of one JSON value in UTF-8. */
     public static Payload json(byte[] utf8) {
         return new Payload(JSON, utf8);
     }
 
-    /** A payload of one JSON value. */
+    /** Creates a payload of one JSON value. */
     public static Payload json(String text) {
         return new Payload(JSON, Utf8.ofJson(text));
     }
 
     /**
-     * A payload of one JSON value that is written when its bytes are needed.
+     * Creates a JSON payload that is encoded on demand.
      *
      * @param value a {@code String}, {@code Boolean}, {@code Long}, {@code Integer}, {@code Short}
      *     or {@code Byte}
-     * @param writer makes the JSON of the value in UTF-8; never fails
+     * @param writer encodes the value as JSON in UTF-8; must not fail
      */
     public static Payload json(Object value, Function<Object, byte[]> writer) {
         if (!isPlain(value)) {
@@ -81,7 +84,7 @@ public final class Payload {
         return new Payload(new Deferred(value, writer));
     }
 
-    /** Whether a value can be a payload whose bytes are made when they are needed. */
+    /** Returns whether {@link #json(Object, Function)} accepts the value. */
     public static boolean isPlain(Object value) {
         Class<?> type = value.getClass();
         return type == String.class
@@ -92,37 +95,37 @@ public final class Payload {
                 || type == Byte.class;
     }
 
-    /** The media type, such as {@code application/json}. */
+    /** Returns the media type, such as {@code application/json}. */
     public String contentType() {
         return contentType;
     }
 
-    /** The content. */
+    /** Returns the content, without copying it. */
     public byte[] bytes() {
         return given != null ? given : Objects.requireNonNull(deferred).bytes();
     }
 
-    /** The value that this payload was made of, if it came by reference. */
+    /** Returns the wrapped value, if it was passed by reference. */
     public Optional<Object> value() {
         return Optional.ofNullable(deferred).map(source -> source.value);
     }
 
-    /** The value that this payload was made of, if it came by reference and is of that class. */
+    /** Returns whether this payload wraps a value of exactly that class. */
     public boolean holds(Class<?> type) {
         return deferred != null && deferred.value.getClass() == type;
     }
 
-    /** Whether the content is JSON. */
+    /** Returns whether the content is JSON. */
     public boolean isJson() {
         return contentType.equals(JSON);
     }
 
-    /** How many bytes the content has. */
+    /** Returns the size of the content in bytes. */
     public int size() {
         return bytes().length;
     }
 
-    /** A bound of {@link #size} that is known without making the bytes. */
+    /** Returns an upper bound of {@link #size} without encoding the value. */
     public long sizeBound() {
         if (given != null) {
             return given.length;
@@ -133,7 +136,7 @@ public final class Payload {
                 : SCALAR;
     }
 
-    /** About how many bytes of memory the content takes; known without making the bytes. */
+    /** Estimates the content's memory use in bytes without encoding the value. */
     public int weight() {
         if (given != null) {
             return given.length;
@@ -142,7 +145,7 @@ public final class Payload {
         return value instanceof String text ? 2 * text.length() + SCALAR : SCALAR;
     }
 
-    /** The content read as UTF-8. */
+    /** Returns the content read as UTF-8. */
     public String text() {
         return new String(bytes(), StandardCharsets.UTF_8);
     }
@@ -164,7 +167,7 @@ public final class Payload {
         return "Payload[" + contentType + ", " + size() + " bytes]";
     }
 
-    /** A value, and its bytes once somebody asked for them. */
+    /** A value and its lazily encoded bytes. */
     private static final class Deferred {
 
         private final Object value;

@@ -1,7 +1,7 @@
 package io.mpreg.api;
 
 /**
- * How urgent a message is; the most urgent first.
+ * The urgency of a message, from highest to lowest.
  *
  * @since 0.1
  */

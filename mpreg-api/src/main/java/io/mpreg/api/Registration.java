@@ -1,18 +1,18 @@
 package io.mpreg.api;
 
 /**
- * Something that was registered with a node and can be taken back.
+ * The handle of a function, subscription or consumer that is registered with a node.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; closing twice is harmless.
+ * <p><b>Threads.</b> Thread-safe; closing twice is harmless.
  *
  * @since 0.1
  */
 public interface Registration extends AutoCloseable {
 
-    /** The id under which it is registered. */
+    /** Returns the id under which it is registered. */
     String id();
 
-    /** Takes it back; nothing is delivered to it after this returned. */
+    /** Ends the registration. It receives nothing more once this method has returned. */
     @Override
     void close();
 }

@@ -3,11 +3,11 @@ package io.mpreg.api;
 import java.time.Instant;
 
 /**
- * A universally unique id that sorts by the time of its making: 48 bits of milliseconds since 1970,
- * then 80 bits that are random or counted up within a millisecond.
+ * A universally unique id that sorts by creation time: 48 bits of milliseconds since 1970, then 80
+ * bits that are random or count up within a millisecond.
  *
- * <p>Written as 26 characters of Crockford's base 32, as the <a
- * href="https://github.com/ulid/spec">ULID specification</a> has it.
+ * <p>Its text is 26 characters of Crockford's base 32; see the <a
+ * href="https://github.com/ulid/spec">ULID specification</a>.
  *
  * <pre>{@code
  * Ulid id = Ulid.parse("01ARZ3NDEKTSV4RRFFQ69G5FAV");
@@ -22,15 +22,14 @@ import java.time.Instant;
  */
 public record Ulid(long high, long low) implements Comparable<Ulid> {
 
-    /** How many characters the text of a ULID has. */
+    /** The length of a ULID's text. */
     public static final int LENGTH = 26;
 
     private static final char[] DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ".toCharArray();
     private static final byte[] VALUES = values();
 
     /**
-     * Reads a ULID; lower-case letters are accepted, and {@code I}, {@code L}, {@code O} as the
-     * digits that they look like.
+     * Parses a ULID. Case is ignored; {@code I} and {@code L} count as 1, and {@code O} as 0.
      *
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if the text is not a ULID
      */
@@ -55,7 +54,7 @@ public record Ulid(long high, long low) implements Comparable<Ulid> {
         return new Ulid(high, low);
     }
 
-    /** Whether the text is a ULID that {@link #parse} accepts. */
+    /** Returns whether the text is a ULID that {@link #parse} accepts. */
     public static boolean isValid(String text) {
         if (text.length() != LENGTH || text.charAt(0) > '7') {
             return false;
@@ -69,12 +68,12 @@ public record Ulid(long high, long low) implements Comparable<Ulid> {
         return true;
     }
 
-    /** When this id was made, in milliseconds since 1970. */
+    /** Returns the creation time in milliseconds since 1970. */
     public long millis() {
         return high >>> 16;
     }
 
-    /** When this id was made, to the millisecond. */
+    /** Returns the creation time, to the millisecond. */
     public Instant instant() {
         return Instant.ofEpochMilli(millis());
     }

@@ -6,7 +6,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that came from a node: its payload, and the means to read it.
+ * A payload from a node, together with the codec that converts it.
+ *
+ * <pre>{@code
+ * Price price = mpreg.rpc().call("prices.find", "apple").as(Price.class);
+ * }</pre>
  *
  * <p><b>Threads.</b> Immutable.
  *
@@ -22,21 +26,22 @@ public final class Value {
         this.codec = Objects.requireNonNull(codec, "codec");
     }
 
-    /** The bytes as they came. */
+    /** Returns the raw payload. */
     public Payload payload() {
         return payload;
     }
 
     /**
-     * The value as an object of that class; null where it is JSON null.
+     * Converts the value to a class; returns null for JSON null.
      *
-     * @throws MpregRequestException {@link ErrorCode#CONVERSION} if it is none
+     * @throws MpregRequestException {@link ErrorCode#CONVERSION} if the value does not fit the
+     *     class
      */
     public <T> @Nullable T as(Class<T> type) {
         return codec.decode(payload, type);
     }
 
-    /** The value as an object of that type, which may be generic; null where it is JSON null. */
+    /** Converts the value to a possibly generic type; returns null for JSON null. */
     public <T> @Nullable T as(Type type) {
         return codec.decode(payload, type);
     }

@@ -1,8 +1,7 @@
 /**
- * What an application sees of MPREG: the client, the values that travel, and the errors.
- *
- * <p>For application developers. Everything else in MPREG can change without notice; this package
- * and its sub-packages keep their promises between minor versions.
+ * The client, value types and errors of MPREG. Applications use this package and its subpackages,
+ * which stay compatible between minor versions, except the internal ones below {@code
+ * io.mpreg.api.cdi}. Start at {@link io.mpreg.api.MpregClient}.
  */
 @NullMarked
 package io.mpreg.api;

@@ -162,7 +162,7 @@ public class MpregExtension implements Extension {
                 methods.start(manager, node);
             }
         } catch (MpregConfigException e) {
-            LOG.log(System.Logger.Level.ERROR, "MPREG is out of reach: {0}", e.toString());
+            LOG.log(System.Logger.Level.ERROR, "MPREG is unavailable: {0}", e.toString());
         }
     }
 

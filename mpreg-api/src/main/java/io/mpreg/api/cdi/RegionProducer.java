@@ -34,7 +34,7 @@ public class RegionProducer {
         Type type = ServiceInjectionPoints.injected(point.getType());
         if (!RegionInjectionPoints.isTyped(type)) {
             throw MpregRequestException.field(
-                    "type", type.getTypeName() + " does not say what its values are");
+                    "type", type.getTypeName() + " needs concrete key and value types");
         }
         Type value = ((ParameterizedType) type).getActualTypeArguments()[1];
         return MpregCache.of(plain(point), value);

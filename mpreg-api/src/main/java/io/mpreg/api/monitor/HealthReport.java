@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How the node and its systems are.
+ * A snapshot of the health of a node and its systems.
  *
- * @param status of the node
- * @param score 0 to 1, the mean of the systems that had enough to do in the last minute to be
- *     judged; 1 when none had
- * @param systems of each system
- * @param counts how many systems are in each state; they add up to six
- * @param shortages what the node runs short of, such as memory, in words for people; the node is
- *     {@link HealthStatus#DEGRADED} then at best
+ * @param status the status of the node
+ * @param score the mean score, 0 to 1, of the systems with enough operations in the last minute to
+ *     be rated; 1 if there are none
+ * @param systems the health of each system
+ * @param counts the number of systems in each status, six in total
+ * @param shortages readable descriptions of scarce resources, such as memory; with a shortage the
+ *     node is at best {@link HealthStatus#DEGRADED}
  * @since 0.1
  */
 public record HealthReport(
@@ -27,7 +27,7 @@ public record HealthReport(
         shortages = List.copyOf(shortages);
     }
 
-    /** The health of a node that runs short of nothing. */
+    /** Creates a report without shortages. */
     public HealthReport(
             HealthStatus status,
             double score,
@@ -37,12 +37,12 @@ public record HealthReport(
     }
 
     /**
-     * How one system is.
+     * The health of one system.
      *
      * @param score 0 to 1
-     * @param operations how many operations it did
+     * @param operations the number of operations
      * @param errorRate the share that failed, 0 to 1
-     * @param p95Ms latency that 95 of 100 operations stay below, in milliseconds
+     * @param p95Ms the 95th percentile of the latency, in milliseconds
      */
     public record SystemHealth(
             HealthStatus status, double score, long operations, double errorRate, double p95Ms) {}

@@ -1,8 +1,8 @@
 package io.mpreg.api.monitor;
 
 /**
- * How a system is. One that had little to do in the last minute is {@link #HEALTHY}: fewer than 20
- * operations judge nothing.
+ * The health of a system. A system with fewer than 20 operations in the last minute counts as
+ * {@link #HEALTHY}.
  *
  * @since 0.1
  */
@@ -13,6 +13,6 @@ public enum HealthStatus {
     DEGRADED,
     /** A lower score. */
     CRITICAL,
-    /** Nothing is known: the monitor does not watch it. */
+    /** No data, because the system is not monitored. */
     UNAVAILABLE
 }

@@ -5,31 +5,35 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks at what the node did and how it is.
+ * The client for a node's timelines, health and metrics.
  *
  * <pre>{@code
  * PublishReceipt receipt = mpreg.topics().publish("orders.created", order);
  * mpreg.monitor().timelineOfCorrelation(receipt.correlationId()).forEach(System.out::println);
  * }</pre>
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * <p><b>Transactions.</b> No operation joins the caller's transaction.
+ *
+ * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#UNAVAILABLE} if no node answers.
  *
  * @since 0.1
  */
 public interface MonitorClient {
 
-    /** Everything with that correlation id, in causal order; empty if nothing is remembered. */
+    /** Returns the events with a correlation id in causal order; empty if the node retains none. */
     List<MonitorEvent> timelineOfCorrelation(String correlationId);
 
-    /** Everything that happened to one object, in causal order. */
+    /** Returns the events with a tracking id in causal order. */
     List<MonitorEvent> timelineOf(String trackingId);
 
-    /** Everything that happened to one message, in causal order. */
+    /** Returns the events of one message in causal order. */
     List<MonitorEvent> timelineOfMessage(Ulid messageId);
 
-    /** How the node and its systems are. */
+    /** Returns the health of the node and its systems. */
     HealthReport health();
 
-    /** Numbers by name: counts, rates and percentiles, per system. */
+    /** Returns the counts, rates and percentiles of each system by name. */
     Map<String, Object> metrics();
 }

@@ -7,20 +7,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Something that happened at one station of a message's way.
+ * One event of a timeline.
  *
- * @param trackingId the id of what it happened to: a message, a request, a key
- * @param correlationId what ties it to everything else that one action caused
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param trackingId the id of the message, request or key concerned
+ * @param correlationId the id shared by all effects of one action
  * @param type lower-case words with dots, such as {@code queue.acknowledged}
- * @param system where it happened
- * @param target the system it went to, where it crossed from one to another
+ * @param system the system that reported the event
+ * @param target the receiving system, if the message passed to another one
  * @param topic the topic, if there is one
- * @param node on which node
- * @param cluster in which cluster
- * @param timestamp when, to the millisecond
- * @param latencyMs how long it took, in milliseconds; 0 where that means nothing
- * @param success whether it went well
- * @param details facts by name
+ * @param node the id of the node
+ * @param cluster the node's cluster id
+ * @param timestamp the time, to the millisecond
+ * @param latencyMs the duration in milliseconds; 0 if not applicable
+ * @param success whether the operation succeeded
+ * @param details further details by name
  * @since 0.1
  */
 public record MonitorEvent(

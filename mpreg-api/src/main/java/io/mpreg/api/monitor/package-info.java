@@ -1,4 +1,7 @@
-/** What happened, and how the node is. For application developers and operators. */
+/**
+ * Timelines, health and metrics of a node. Used by applications and operators' tools. Start at
+ * {@link io.mpreg.api.monitor.MonitorClient}.
+ */
 @NullMarked
 package io.mpreg.api.monitor;
 

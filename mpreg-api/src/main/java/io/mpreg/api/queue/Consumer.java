@@ -5,15 +5,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A consumer that is in place. After it was closed it gets no more deliveries; what its listener
- * has got is still to be settled, within the time that the queue gives, and nobody else gets it
- * meanwhile. What was sent to every consumer does not wait for it any more.
+ * The handle of a registered consumer.
+ *
+ * <p>A closed consumer gets no more deliveries. Deliveries that its listener already has can still
+ * be settled within the queue's acknowledgement timeout, and go to no other consumer meanwhile.
+ * Messages addressed to all consumers stop waiting for it.
+ *
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
 public interface Consumer extends Registration {
 
-    /** The queue it consumes from. */
+    /** Returns the queue it consumes from. */
     String queue();
 
     /**
@@ -24,12 +28,11 @@ public interface Consumer extends Registration {
     void request(int deliveries);
 
     /**
-     * Completes when the consumer ends: normally if it was closed or replaced, or has ended with
-     * its client or node. It fails if its queue was deleted, with {@link
-     * io.mpreg.api.ErrorCode#NOT_FOUND}; it is not put in place again then, not by a reconnection
-     * either.
+     * Returns a stage that completes when the consumer is closed or replaced, or ends with its
+     * client or node. The stage fails with {@link io.mpreg.api.ErrorCode#NOT_FOUND} if the queue is
+     * deleted; the consumer is then not restored, even by a reconnection.
      *
-     * <p>What is attached runs on a thread for listeners, or on the one that ends the consumer.
+     * <p>Dependent actions run on a listener thread or on the thread that ends the consumer.
      */
     default CompletionStage<Void> ended() {
         return new CompletableFuture<>();

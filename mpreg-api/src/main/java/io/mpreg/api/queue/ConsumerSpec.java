@@ -4,19 +4,25 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a consumer asks for.
+ * The options of a consumer.
+ *
+ * <pre>{@code
+ * ConsumerSpec spec = ConsumerSpec.of("invoices").group("billing").prefetch(20);
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param queue the queue to consume from
- * @param id the consumer's id, by which, with its group, it is known when it comes back to what was
- *     sent to every consumer; the node makes one otherwise
- * @param group consumers of one group share the messages, each group gets every message; without
- *     one the consumer belongs to the queue's default group
- * @param prefetch how many deliveries may be unacknowledged at a time; 0 for the node's default;
- *     more than {@link #MOST_PREFETCH} count as that
- * @param autoAck whether a delivery counts as acknowledged when it was handed over
- * @param exclusive whether it wants to be the only consumer of its group: it is refused with {@link
- *     io.mpreg.api.ErrorCode#CONFLICT} if there is another, and others are refused while it is
- *     there
+ * @param id the consumer's id, generated if empty. Id and group identify a returning consumer for
+ *     messages addressed to all consumers
+ * @param group the consumer group; empty for the default group. Each group gets every message, and
+ *     its members share them
+ * @param prefetch the maximum number of unsettled deliveries, capped at {@link #MOST_PREFETCH}; 0
+ *     for the node's default
+ * @param autoAck whether a delivery counts as acknowledged once it is handed over
+ * @param exclusive whether it must be the only consumer of its group. It is refused with {@link
+ *     io.mpreg.api.ErrorCode#CONFLICT} if the group has another, and later ones are refused while
+ *     it is registered
  * @since 0.1
  */
 public record ConsumerSpec(
@@ -36,7 +42,7 @@ public record ConsumerSpec(
         Objects.requireNonNull(group, "group");
     }
 
-    /** A consumer that is not exclusive. */
+    /** Creates a consumer that is not exclusive. */
     public ConsumerSpec(
             String queue,
             Optional<String> id,
@@ -46,7 +52,7 @@ public record ConsumerSpec(
         this(queue, id, group, prefetch, autoAck, false);
     }
 
-    /** A consumer of the default group that acknowledges by itself. */
+    /** Creates the options for a consumer in the default group that acknowledges explicitly. */
     public static ConsumerSpec of(String queue) {
         return new ConsumerSpec(queue, Optional.empty(), Optional.empty(), 0, false);
     }
@@ -67,7 +73,7 @@ public record ConsumerSpec(
         return new ConsumerSpec(queue, id, group, prefetch, value, exclusive);
     }
 
-    /** The same as the only consumer of its group, or not. */
+    /** Returns a copy with exclusive consumption turned on or off. */
     public ConsumerSpec exclusive(boolean value) {
         return new ConsumerSpec(queue, id, group, prefetch, autoAck, value);
     }

@@ -9,16 +9,18 @@ import java.util.Optional;
 /**
  * A message that could not be delivered.
  *
+ * <p><b>Threads.</b> Immutable.
+ *
  * @param messageId its id
  * @param queue the queue it comes from
- * @param topic the topic it was sent by
+ * @param topic its topic, if any
  * @param payload its payload
  * @param headers its headers
- * @param reason why it is here
- * @param attempts how often it was delivered
- * @param lastError what the last refusal said; empty if there was none
- * @param sentAt when the queue took it
- * @param diedAt when it became a dead letter
+ * @param reason the reason it became a dead letter
+ * @param attempts the number of deliveries
+ * @param lastError the reason of the last rejection; empty if there was none
+ * @param sentAt the time at which the queue accepted it
+ * @param diedAt the time at which it became a dead letter
  * @since 0.1
  */
 public record DeadLetter(

@@ -1,15 +1,17 @@
 package io.mpreg.api.queue;
 
 /**
- * What a queue takes for the same message sent twice.
+ * The deduplication mode of a queue.
  *
  * @since 0.1
  */
 public enum Dedupe {
-    /** Nothing: every send is a message. */
+    /**
+     * No deduplication, except for messages sent with {@link io.mpreg.api.Guarantee#EXACTLY_ONCE}.
+     */
     OFF,
-    /** The same dedupe id, or the same message id where there is none. */
+    /** Deduplication by dedupe id, or by message id if there is none. */
     ID,
-    /** The same topic, payload and headers. */
+    /** Deduplication by topic, payload and headers. */
     FINGERPRINT
 }

@@ -10,54 +10,58 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to deliver a message, waiting to be settled.
+ * One attempt to deliver a message. The consumer settles it with {@link #ack} or {@link
+ * #nack(Refusal)}; otherwise the attempt fails after the queue's acknowledgement timeout.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; the first settlement counts.
+ * <p><b>Threads.</b> Thread-safe; the first settlement counts.
  *
- * @param <T> what the consumer asked the payload to be
+ * <p><b>Transactions.</b> A settlement does not join the caller's transaction, and a rollback does
+ * not undo it.
+ *
+ * @param <T> the type of the body
  * @since 0.1
  */
 public interface Delivery<T> {
 
-    /** The id of this attempt. */
+    /** Returns the id of this attempt. */
     String id();
 
-    /** The queue it comes from. */
+    /** Returns the name of the queue. */
     String queue();
 
     Ulid messageId();
 
     Optional<String> topic();
 
-    /** The payload converted; null where it is JSON null. */
+    /** Returns the converted payload; null for JSON null. */
     @Nullable T body();
 
     Payload payload();
 
     Headers headers();
 
-    /** 1 for the first attempt. */
+    /** Returns the number of this attempt, starting at 1. */
     int attempt();
 
-    /** When the queue took the message. */
+    /** Returns the time at which the queue accepted the message. */
     Instant timestamp();
 
     /**
      * Acknowledges the message.
      *
-     * @return completes when the acknowledgement is as safe as the queue's durability says; false
-     *     if the delivery was settled before
+     * @return a stage that completes once the acknowledgement has the queue's durability; with
+     *     false if the delivery was already settled
      */
     CompletionStage<Boolean> ack();
 
-    /** Refuses the message: it is delivered again after the queue's backoff. */
+    /** Rejects the message for redelivery after the queue's backoff. */
     default CompletionStage<Boolean> nack(String reason) {
         return nack(Refusal.requeue(reason));
     }
 
-    /** Refuses the message. */
+    /** Rejects the message with the given action. */
     CompletionStage<Boolean> nack(Refusal refusal);
 
-    /** Allows that much more time, from now, for settling. */
+    /** Allows the given time, counted from now, to settle this delivery. */
     CompletionStage<Boolean> extend(Duration time);
 }

@@ -1,17 +1,19 @@
 package io.mpreg.api.queue;
 
 /**
- * Receives the deliveries of a consumer.
+ * The receiver of a consumer's deliveries.
  *
- * @param <T> what payloads are converted to
+ * <p><b>Threads.</b> A consumer calls its listener with one delivery at a time.
+ *
+ * @param <T> the type that payloads are converted to
  * @since 0.1
  */
 @FunctionalInterface
 public interface DeliveryListener<T> {
 
     /**
-     * Takes one delivery, to be acknowledged now or later by any thread. An exception refuses it,
-     * unless it is settled already.
+     * Handles one delivery, which any thread may settle now or later. An exception rejects the
+     * delivery unless it is already settled.
      */
     void onDelivery(Delivery<T> delivery) throws Exception;
 }

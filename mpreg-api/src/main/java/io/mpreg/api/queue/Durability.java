@@ -1,7 +1,7 @@
 package io.mpreg.api.queue;
 
 /**
- * How safe a message is when its sending completes.
+ * The durability that a message has when its send completes.
  *
  * @since 0.1
  */

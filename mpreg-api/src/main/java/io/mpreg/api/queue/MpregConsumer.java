@@ -7,15 +7,25 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a method of a CDI bean a consumer: a return acknowledges, an exception refuses; of a {@link
- * java.util.concurrent.CompletionStage} its end counts. Its one parameter says what payloads are
- * converted to; a parameter of type {@link Delivery} gets the whole delivery, and what the method
- * settles itself stays as it is.
+ * Makes a method of a CDI bean a queue consumer. Returning acknowledges the message. If the method
+ * returns a {@link java.util.concurrent.CompletionStage}, the outcome of the stage counts instead.
+ *
+ * <p>The method has one parameter: the type to convert payloads to, or a {@link Delivery} of that
+ * type. A settlement by the method itself takes precedence.
  *
  * <pre>{@code
  * @MpregConsumer(queue = "invoices", concurrency = 4)
  * public void print(Order order) { ... }
  * }</pre>
+ *
+ * <p><b>Threads.</b> Up to {@link #concurrency} calls run at a time, each with a request context
+ * and the message's {@linkplain io.mpreg.api.Correlation correlation id}.
+ *
+ * <p><b>Transactions.</b> The acknowledgement follows the method's own transaction and is not part
+ * of it. A crash between the two causes a redelivery.
+ *
+ * <p><b>Failure.</b> An exception rejects the message for redelivery. An invalid annotation keeps
+ * the application from starting.
  *
  * @since 0.1
  */
@@ -24,12 +34,12 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface MpregConsumer {
 
-    /** The queue; made with default settings if it does not exist. */
+    /** The queue, which is created with default settings if it does not exist. */
     String queue();
 
-    /** Each group gets every message; empty for the queue's default group. */
+    /** The consumer group; empty for the default group. Each group gets every message. */
     String group() default "";
 
-    /** How many messages may be worked on at a time: how many deliveries may be unsettled. */
+    /** The maximum number of unsettled deliveries, and so of concurrent calls. */
     int concurrency() default 1;
 }

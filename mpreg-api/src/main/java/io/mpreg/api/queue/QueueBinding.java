@@ -4,13 +4,19 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Patterns by which a queue takes part in topic-routed sending.
+ * The topic patterns that route messages to a queue.
+ *
+ * <pre>{@code
+ * mpreg.queues().bind(QueueBinding.of("invoices", "orders.*.placed"));
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param queue the queue's name
  * @param patterns at least one pattern
- * @param priority higher ones win where a strategy or a limit chooses
- * @param weight the share among equals, at least 1
- * @param enabled whether it takes part at present
+ * @param priority the rank when a strategy or limit chooses among queues; higher wins
+ * @param weight the share among queues of equal priority, at least 1
+ * @param enabled whether the binding is active
  * @since 0.1
  */
 public record QueueBinding(
@@ -21,7 +27,7 @@ public record QueueBinding(
         patterns = List.copyOf(patterns);
     }
 
-    /** A binding of priority 0 and weight 1. */
+    /** Creates a binding of priority 0 and weight 1. */
     public static QueueBinding of(String queue, String... patterns) {
         return new QueueBinding(queue, List.of(patterns), 0, 1, true);
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends to queues and consumes from them.
+ * The client that manages queues, sends to them and consumes from them.
  *
  * <pre>{@code
  * mpreg.queues().send("invoices", order);
@@ -19,14 +19,17 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>A send returns when the message is as safe as the queue's durability says: by default on
+ * <p>A send returns once the message has the queue's {@link Durability}: by default, once it is on
  * stable storage.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Listeners run on threads of the server,
- * one delivery of a consumer at a time.
+ * <p><b>Threads.</b> Thread-safe. Listeners run on threads of the server or the remote client, one
+ * delivery at a time for each consumer.
  *
- * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#NOT_FOUND} for a queue that does not exist,
- * {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} for a full one (the message is not taken), {@link
+ * <p><b>Transactions.</b> No operation joins the caller's transaction. A rollback does not undo a
+ * send.
+ *
+ * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#NOT_FOUND} for a missing queue, {@link
+ * io.mpreg.api.ErrorCode#LIMIT_REACHED} if a full queue refuses a message, {@link
  * io.mpreg.api.ErrorCode#STORAGE} if stable storage fails.
  *
  * @since 0.1
@@ -34,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 public interface QueueClient {
 
     /**
-     * Makes a queue.
+     * Creates a queue.
      *
-     * @return false if it exists already; nothing changes then, and a warning in the log says what
-     *     it has otherwise than {@code spec} asks for ({@link QueueSpec#differences})
+     * @return false if it already exists. It stays unchanged, and a warning in the log lists any
+     *     {@linkplain QueueSpec#differences differences} from {@code spec}
      */
     boolean create(QueueSpec spec);
 
@@ -48,29 +51,29 @@ public interface QueueClient {
      */
     boolean delete(String queue);
 
-    /** Removes all waiting messages and returns how many. */
+    /** Removes all waiting messages and returns their number. */
     long purge(String queue);
 
-    /** Stops deliveries; sending goes on. */
+    /** Pauses deliveries. The queue still accepts messages. */
     void pause(String queue);
 
-    /** Starts deliveries again. */
+    /** Resumes deliveries. */
     void resume(String queue);
 
-    /** The names of all queues, sorted. */
+    /** Returns the names of all queues, sorted. */
     List<String> list();
 
-    /** The settings and counts of a queue, if it exists. */
+    /** Returns the settings and counts of a queue, if it exists. */
     Optional<QueueInfo> info(String queue);
 
     /** Binds a queue to patterns; binding a pattern again replaces its priority and weight. */
     void bind(QueueBinding binding);
 
     /**
-     * Takes bindings back.
+     * Removes bindings.
      *
-     * @param patterns which; all of the queue's if empty
-     * @return how many there were
+     * @param patterns the patterns to remove; empty for all of the queue's
+     * @return the number of bindings removed
      */
     int unbind(String queue, List<String> patterns);
 
@@ -79,39 +82,39 @@ public interface QueueClient {
         return send(queue, QueueMessage.of(payload));
     }
 
-    /** Sends, and returns when the message is as safe as the queue's durability says. */
+    /** Sends a message and waits until it has the queue's durability. */
     SendReceipt send(String queue, QueueMessage message);
 
     /** Sends without waiting. */
     CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message);
 
-    /** Sends to the queues that are bound to a topic, each one copy. */
+    /** Sends one copy to each queue that is bound to the topic. */
     default RoutedReceipt sendVia(String topic, @Nullable Object payload) {
         return sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL);
     }
 
-    /** Sends to queues that are bound to a topic. */
+    /** Sends to the queues that the strategy selects from those bound to the topic. */
     RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy);
 
     /** Sends to queues that are bound to a topic, without waiting. */
     CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy);
 
-    /** Consumes with default options. */
+    /** Starts a consumer with default options. */
     default <T> Consumer consume(String queue, Class<T> type, DeliveryListener<T> listener) {
         return this.<T>consume(ConsumerSpec.of(queue), type, listener);
     }
 
     /**
-     * Consumes.
+     * Starts a consumer.
      *
-     * @param type what payloads are converted to, in the consumer's class loader
+     * @param type the type that payloads are converted to, in the consumer's class loader
      */
     <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener);
 
     /**
-     * Consumes what is sent by topics that match a pattern, from the queue of that pattern: {@link
-     * TopicQueues#name}. The queue is made and bound if need be, and stays when the consumer goes.
+     * Consumes the messages routed to a pattern, from the queue named by {@link TopicQueues#name}.
+     * The queue is created and bound if necessary, and outlives the consumer.
      */
     default <T> Consumer subscribeToTopicPattern(
             String pattern, Type type, DeliveryListener<T> listener) {
@@ -119,9 +122,9 @@ public interface QueueClient {
     }
 
     /**
-     * Consumes what is sent by topics that match a pattern, as a member of a group.
+     * Consumes the messages routed to a pattern, as a member of a group.
      *
-     * @param group consumers of one group share the messages, each group gets every message
+     * @param group the consumer group. Each group gets every message, and its members share them
      */
     default <T> Consumer subscribeToTopicPattern(
             String pattern, Optional<String> group, Type type, DeliveryListener<T> listener) {
@@ -133,8 +136,8 @@ public interface QueueClient {
     }
 
     /**
-     * Makes a consumer group: what is sent from now on by topics that match one of the patterns is
-     * kept for it, in the queues of the patterns, until its consumers come.
+     * Creates a consumer group. From now on the queues of the patterns keep matching messages for
+     * the group until it consumes them.
      *
      * @return the queues, in the order of the patterns, for {@link #consume} with this group
      */
@@ -142,7 +145,7 @@ public interface QueueClient {
         return patterns.stream()
                 .map(
                         pattern -> {
-                            // A consumer is what makes a group; it takes nothing with it.
+                            // A consumer creates the group. It must give back any delivery it gets.
                             this.<Payload>subscribeToTopicPattern(
                                             pattern,
                                             Optional.of(group),
@@ -154,21 +157,21 @@ public interface QueueClient {
                 .toList();
     }
 
-    /** The first messages that wait, without consuming them. */
+    /** Returns the first waiting messages without consuming them. */
     List<WaitingMessage> browse(String queue, int limit);
 
-    /** The first dead letters of a queue. */
+    /** Returns the first dead letters of a queue. */
     List<DeadLetter> deadLetters(String queue, int limit);
 
-    /** A dead letter of a queue, if it is there. */
+    /** Returns the dead letter with that id, if the queue has it. */
     Optional<DeadLetter> deadLetter(String queue, Ulid messageId);
 
     /**
      * Sends dead letters again.
      *
-     * @param messageIds which; all if empty
-     * @param to where; the queue they came from if empty
-     * @return how many
+     * @param messageIds the dead letters to send; empty for all
+     * @param to the target queue; empty for their original queue
+     * @return the number of messages sent
      */
     default int redrive(String queue, List<Ulid> messageIds, Optional<String> to) {
         RedriveSpec spec = RedriveSpec.of(messageIds);
@@ -176,15 +179,19 @@ public interface QueueClient {
     }
 
     /**
-     * Sends dead letters again; returns when that is done. It ends when the target takes no more.
+     * Sends dead letters again and waits for the end. Stops early if the target queue accepts no
+     * more.
      *
-     * @return how many
+     * @return the number of messages sent
      */
     int redrive(String queue, RedriveSpec spec);
 
-    /** Sends dead letters again, without waiting; completes with how many when that is done. */
+    /**
+     * Sends dead letters again without waiting. The stage completes with the number of messages
+     * sent.
+     */
     CompletionStage<Integer> redriveAsync(String queue, RedriveSpec spec);
 
-    /** Removes all dead letters of a queue and returns how many. */
+    /** Removes all dead letters of a queue and returns their number. */
     long purgeDeadLetters(String queue);
 }

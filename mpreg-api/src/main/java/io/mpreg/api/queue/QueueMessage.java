@@ -16,19 +16,22 @@ import org.jspecify.annotations.Nullable;
  * mpreg.queues().send("invoices", QueueMessage.of(order).orderingKey(order.customer()));
  * }</pre>
  *
+ * <p><b>Threads.</b> Immutable if the payload is.
+ *
  * @param payload the value; {@link io.mpreg.api.Payload} for bytes
  * @param topic the topic it belongs to, if any; required for topic-routed sending
- * @param headers the named strings beside it
- * @param messageId the id to give it; the node makes one otherwise
- * @param guarantee what is promised about its delivery
- * @param priority higher ones first in a priority queue; 0 unless set
- * @param delay how long it waits before its first delivery
- * @param timeToLive how long it may wait, instead of the queue's setting; 0 for ever; zero for ever
- * @param dedupeId what makes it the same message as another, in a queue with {@link Dedupe#ID} and
- *     with {@link Guarantee#EXACTLY_ONCE} in every queue
- * @param orderingKey messages of one key are delivered one after the other
- * @param requiredAcks how many acknowledgements a {@link Guarantee#QUORUM} needs, at least 1
- * @param deliverAt when it may be delivered first; the later one counts where there is a delay too
+ * @param headers the headers
+ * @param messageId the id of the message, generated if empty
+ * @param guarantee the delivery guarantee
+ * @param priority the rank in a priority queue, highest first; 0 by default
+ * @param delay the delay before the first delivery
+ * @param timeToLive the maximum waiting time, overriding the queue's; zero for no limit
+ * @param dedupeId the deduplication key, used in a queue with {@link Dedupe#ID}, and in any queue
+ *     with {@link Guarantee#EXACTLY_ONCE}
+ * @param orderingKey a key whose messages are delivered one at a time, in order
+ * @param requiredAcks the number of acknowledgements that {@link Guarantee#QUORUM} needs, at least
+ *     1
+ * @param deliverAt the earliest time of delivery; with a delay as well, the later time applies
  * @since 0.1
  */
 public record QueueMessage(
@@ -57,7 +60,7 @@ public record QueueMessage(
         Objects.requireNonNull(deliverAt, "deliverAt");
     }
 
-    /** A message that may be delivered as soon as its delay is over. */
+    /** Creates a message that may be delivered as soon as its delay is over. */
     public QueueMessage(
             @Nullable Object payload,
             Optional<String> topic,
@@ -85,7 +88,7 @@ public record QueueMessage(
                 Optional.empty());
     }
 
-    /** A message with default options. */
+    /** Creates a message with default options. */
     public static QueueMessage of(@Nullable Object payload) {
         return new QueueMessage(
                 payload,
@@ -137,7 +140,7 @@ public record QueueMessage(
         return headers(headers.with(name, value));
     }
 
-    /** Ties the message to everything else that carries the same id. */
+    /** Returns a copy with the given correlation id. */
     public QueueMessage correlationId(String id) {
         return header(Headers.CORRELATION_ID, id);
     }

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings that a queue works with, defaults filled in.
+ * The effective settings of a queue, with defaults filled in. {@link QueueSpec} describes them.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @since 0.1
  */
@@ -22,7 +24,7 @@ public record QueueSettings(
         boolean singleActive,
         Duration delay) {
 
-    /** The settings of a queue without a delay. */
+    /** Creates the settings of a queue without a delay. */
     public QueueSettings(
             QueueType type,
             int maxDepth,

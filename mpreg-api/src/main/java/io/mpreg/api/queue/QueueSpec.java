@@ -8,21 +8,27 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A queue to be made. What is left out takes the node's default.
+ * The settings for a new queue. Empty settings take the node's defaults.
+ *
+ * <pre>{@code
+ * mpreg.queues().create(QueueSpec.builder("invoices").maxRetries(5).dedupe(Dedupe.ID).build());
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param name 1 to 200 characters: letters, digits and {@code . _ - : / @ % + =}
  * @param type the order of delivery
- * @param maxDepth how many messages it holds at the most
- * @param maxRetries how many times a message is delivered again before it is a dead letter
- * @param ackTimeout how long a delivery may stay unacknowledged
- * @param timeToLive how long a message may wait; 0 for ever; zero for ever
+ * @param maxDepth the capacity in messages
+ * @param maxRetries the number of redeliveries before a message becomes a dead letter
+ * @param ackTimeout the time that a delivery may stay unsettled
+ * @param timeToLive the maximum waiting time of a message; zero for no limit
  * @param backoff the pause before the first redelivery; it doubles each time
- * @param duplicates what counts as the same message
- * @param dedupeWindow how long ids are remembered
- * @param keepsDead whether undeliverable messages are kept
- * @param durability how safe a message is when its sending completes
+ * @param duplicates the deduplication mode
+ * @param dedupeWindow the time for which deduplication keys are remembered
+ * @param keepsDead whether undeliverable messages are kept as dead letters
+ * @param durability the durability that a message has when its send completes
  * @param singleActive whether only one consumer of a group gets messages at a time
- * @param delay how long a message waits before its first delivery that says nothing itself
+ * @param delay the delay before the first delivery of a message that has no delay of its own
  * @since 0.1
  */
 public record QueueSpec(
@@ -55,7 +61,7 @@ public record QueueSpec(
         Objects.requireNonNull(durability, "durability");
     }
 
-    /** A queue that says how it deals with duplicates and dead letters, and has no delay. */
+    /** Creates settings with explicit deduplication and dead-letter choices, and no delay. */
     public QueueSpec(
             String name,
             QueueType type,
@@ -85,20 +91,20 @@ public record QueueSpec(
                 Optional.empty());
     }
 
-    /** What counts as the same message; {@link Dedupe#OFF} where that is left out. */
+    /** Returns the deduplication mode; {@link Dedupe#OFF} if it is not set. */
     public Dedupe dedupe() {
         return duplicates.orElse(Dedupe.OFF);
     }
 
-    /** Whether undeliverable messages are kept; true where that is left out. */
+    /** Returns whether dead letters are kept; true if that is not set. */
     public boolean deadLetter() {
         return keepsDead.orElse(true);
     }
 
     /**
-     * The settings that a queue has otherwise than this asks for, by their names in {@link
-     * QueueSettings}. What is left out asks for nothing, and neither do the order {@link
-     * QueueType#FIFO} and several active consumers.
+     * Returns the settings in which a queue differs from this specification, by their names in
+     * {@link QueueSettings}. Empty settings match any value, and so do {@link QueueType#FIFO} and a
+     * false {@code singleActive}.
      *
      * <pre>{@code
      * if (!mpreg.queues().create(spec)) {
@@ -139,10 +145,10 @@ public record QueueSpec(
     }
 
     /**
-     * A setting that a queue has otherwise than it was asked for.
+     * A setting whose actual value differs from the requested one.
      *
-     * @param has its value; {@link Duration#ZERO} for no time to live
-     * @param asked the value that was asked for
+     * @param has the actual value; {@link Duration#ZERO} for no time to live
+     * @param asked the requested value
      */
     public record Difference(Object has, Object asked) {
 
@@ -152,17 +158,17 @@ public record QueueSpec(
         }
     }
 
-    /** A FIFO queue with default settings. */
+    /** Returns the settings of a FIFO queue with the node's defaults. */
     public static QueueSpec named(String name) {
         return builder(name).build();
     }
 
-    /** A builder that starts from default settings. */
+    /** Creates a builder that starts from default settings. */
     public static Builder builder(String name) {
         return new Builder(name);
     }
 
-    /** Collects the settings of a queue. <b>Not</b> safe for use by several threads. */
+    /** A builder of queue settings. <b>Not</b> thread-safe. */
     public static final class Builder {
         private final String name;
         private QueueType type = QueueType.FIFO;

@@ -1,12 +1,14 @@
 package io.mpreg.api.queue;
 
 /**
- * The counts of a queue since its node started, and what it holds now.
+ * The counters of a queue since its node started, and its current depth.
  *
- * @param sent messages taken
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param sent messages accepted
  * @param delivered deliveries made, redeliveries included
  * @param acknowledged messages acknowledged
- * @param failed deliveries that failed: refused, or not acknowledged in time
+ * @param failed deliveries that were rejected or timed out
  * @param expired messages whose time to live ran out
  * @param requeued messages put back for another delivery
  * @param deadLettered messages that became dead letters
@@ -15,7 +17,7 @@ package io.mpreg.api.queue;
  * @param oldestAgeMs age of the oldest waiting message, in milliseconds; 0 when none waits
  * @param successRate acknowledged in proportion to acknowledged and dead-lettered, 0 to 1; 1 when
  *     there are none
- * @param sentPerSecond messages taken per second, over the last ten seconds
+ * @param sentPerSecond messages accepted per second, over the last ten seconds
  * @param deliveredPerSecond deliveries made per second, likewise
  * @param acknowledgedPerSecond messages acknowledged per second, likewise
  * @param processingP50Ms the median of the time from a delivery to its acknowledgement, in
@@ -43,7 +45,7 @@ public record QueueStats(
         double processingP95Ms,
         double processingP99Ms) {
 
-    /** Counts without rates and times. */
+    /** Creates counts without rates and times. */
     public QueueStats(
             long sent,
             long delivered,

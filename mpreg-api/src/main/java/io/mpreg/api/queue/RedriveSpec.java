@@ -9,19 +9,21 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * Which dead letters to send again, where to, and how fast. A dead letter is sent again if it fits
- * everything that is set.
+ * The filter, target and rate for sending dead letters again. A dead letter must match every filter
+ * that is set.
  *
  * <pre>{@code
  * mpreg.queues().redrive("invoices", RedriveSpec.all().reason("timeout").ratePerSecond(20));
  * }</pre>
  *
+ * <p><b>Threads.</b> Immutable.
+ *
  * @param messageIds the messages; any if empty
  * @param to the queue to send them to; the queue they came from if empty
- * @param reason what the reason or the last error must contain
+ * @param reason a text that the reason or the last error must contain
  * @param topic the pattern that the topic must match; a message without a topic matches none
- * @param headers the headers that there must be
- * @param ratePerSecond how many are sent per second, more than 0; as fast as it goes if empty
+ * @param headers the headers that a message must have
+ * @param ratePerSecond the positive number of messages per second; unlimited if empty
  * @since 0.1
  */
 public record RedriveSpec(
@@ -41,12 +43,12 @@ public record RedriveSpec(
         Objects.requireNonNull(ratePerSecond, "ratePerSecond");
     }
 
-    /** All dead letters, back to their queue, as fast as it goes. */
+    /** Selects all dead letters, to be sent back to their queue without a rate limit. */
     public static RedriveSpec all() {
         return of(List.of());
     }
 
-    /** Those dead letters, or all if there are no ids. */
+    /** Selects the dead letters with these ids, or all if the list is empty. */
     public static RedriveSpec of(List<Ulid> messageIds) {
         return new RedriveSpec(
                 messageIds,

@@ -4,28 +4,31 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Why a delivery is refused, and what shall become of the message.
+ * The rejection of a delivery: its reason and the action to take.
  *
- * @param action what shall become of it
- * @param delay the wait before the next delivery, for {@link Action#DELAY}, and for {@link
- *     Action#REQUEUE} instead of the queue's backoff unless it is zero
- * @param reason for the dead letter and the monitor
+ * <pre>{@code
+ * delivery.nack(Refusal.delay(Duration.ofMinutes(1), "printer offline"));
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param action the action to take
+ * @param delay the delay before redelivery for {@link Action#DELAY}. For {@link Action#REQUEUE}, a
+ *     non-zero delay replaces the queue's backoff
+ * @param reason the text shown in the dead letter and the monitor
  * @since 0.1
  */
 public record Refusal(Action action, Duration delay, String reason) {
 
-    /** What shall become of a refused message. */
+    /** The action to take on a rejected message. */
     public enum Action {
-        /** Delivered again after the queue's backoff. */
+        /** Redelivery after the queue's backoff. */
         REQUEUE,
-        /** Delivered again after a given time. */
+        /** Redelivery after a given delay. */
         DELAY,
-        /** Not delivered again. */
+        /** No redelivery. */
         DEAD_LETTER,
-        /**
-         * Delivered again at once, without counting as an attempt: for a delivery that nobody has
-         * worked on.
-         */
+        /** Immediate redelivery that does not count as an attempt, for an unprocessed delivery. */
         RELEASE
     }
 
@@ -43,7 +46,7 @@ public record Refusal(Action action, Duration delay, String reason) {
         return new Refusal(Action.DELAY, delay, reason);
     }
 
-    /** Gives a delivery back that nobody has worked on. */
+    /** Creates a rejection that gives back an unprocessed delivery. */
     public static Refusal release() {
         return new Refusal(Action.RELEASE, Duration.ZERO, "");
     }

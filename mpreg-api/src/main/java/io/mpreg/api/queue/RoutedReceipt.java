@@ -4,13 +4,15 @@ import io.mpreg.api.Ulid;
 import java.util.List;
 
 /**
- * What became of a topic-routed send.
+ * The receipt of a send by topic.
  *
- * @param messageId the id that every copy bears
- * @param correlationId the id under which its timeline is found
- * @param queues where copies went
- * @param matchedPatterns the patterns that led there
- * @param strategy how they were chosen
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param messageId the id of every copy
+ * @param correlationId the id of its timeline
+ * @param queues the queues that received a copy
+ * @param matchedPatterns the patterns that matched
+ * @param strategy the strategy that selected the queues
  * @since 0.1
  */
 public record RoutedReceipt(

@@ -3,12 +3,14 @@ package io.mpreg.api.queue;
 import io.mpreg.api.Ulid;
 
 /**
- * What became of a send.
+ * The receipt of a send.
  *
- * @param messageId the id of the message; of the first one where this is a duplicate
- * @param correlationId the id under which its timeline is found
- * @param duplicate whether the queue had it already and took nothing
- * @param durability how safe the message was when this was answered
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param messageId the id of the message; for a duplicate, the id of the original
+ * @param correlationId the id of its timeline
+ * @param duplicate whether the queue dropped the message as a duplicate
+ * @param durability the durability that the message had when the receipt was issued
  * @since 0.1
  */
 public record SendReceipt(

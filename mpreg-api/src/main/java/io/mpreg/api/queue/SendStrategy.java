@@ -1,19 +1,19 @@
 package io.mpreg.api.queue;
 
 /**
- * Which of the queues bound to a topic get a message sent by it.
+ * The strategy that selects among the queues bound to a topic.
  *
  * @since 0.1
  */
 public enum SendStrategy {
-    /** Each of them one copy. */
+    /** All queues, with one copy each. */
     FANOUT_ALL,
-    /** The next in turn. */
+    /** The next queue in rotation. */
     ROUND_ROBIN,
-    /** Of those with the highest priority one, by weight. */
+    /** One of the queues with the highest priority, chosen by weight. */
     PRIORITY_WEIGHTED,
-    /** The one with the least to do. */
+    /** The least loaded queue. */
     LOAD_BALANCED,
-    /** Any one, by weight. */
+    /** A random queue, chosen by weight. */
     RANDOM_SELECTION
 }

@@ -1,7 +1,9 @@
 package io.mpreg.api.queue;
 
 /**
- * The queues that belong to topic patterns.
+ * The naming rule for the queues of topic patterns.
+ *
+ * <p><b>Threads.</b> Stateless.
  *
  * @since 0.1
  */
@@ -12,9 +14,9 @@ public final class TopicQueues {
     private TopicQueues() {}
 
     /**
-     * The name of the queue that belongs to a pattern: {@code topic-queue-} and the pattern, in
-     * which {@code *}, {@code #} and {@code %} are percent-escaped, since no queue's name may hold
-     * wildcards.
+     * Returns the queue name for a pattern: {@code topic-queue-} followed by the pattern. The
+     * characters {@code *}, {@code #} and {@code %} are percent-escaped, because queue names cannot
+     * contain wildcards.
      */
     public static String name(String pattern) {
         return PREFIX + pattern.replace("%", "%25").replace("*", "%2A").replace("#", "%23");

@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A message in a queue, as browsing shows it.
+ * A waiting message, as returned by {@link QueueClient#browse}.
  *
- * @param attempts how often it was delivered so far
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param attempts the number of deliveries so far
  * @since 0.1
  */
 public record WaitingMessage(

@@ -1,4 +1,7 @@
-/** Durable queues: sending, consuming, acknowledging. For application developers. */
+/**
+ * Durable queues with acknowledgement, redelivery and dead letters. Used by applications. Start at
+ * {@link io.mpreg.api.queue.QueueClient}.
+ */
 @NullMarked
 package io.mpreg.api.queue;
 

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of the first levels of a request. The maps of all levels share one list, so that a
- * thousand levels take the room of one.
+ * thousand levels need the memory of one.
  *
- * <p><b>Threads.</b> Immutable to its users; safe while a longer one is made of it.
+ * <p><b>Threads.</b> Immutable to its users, even while another level is appended.
  */
 final class AccumulatedResults extends AbstractMap<String, Value> {
 
@@ -28,7 +28,7 @@ final class AccumulatedResults extends AbstractMap<String, Value> {
         this.size = size;
     }
 
-    /** The entries of all levels, in the order in which they came; only ever grows. */
+    /** The entries of all levels, in order; append-only. */
     private static final class Log {
 
         // Guarded by this.
@@ -50,7 +50,7 @@ final class AccumulatedResults extends AbstractMap<String, Value> {
         return new AccumulatedResults(log, first.size());
     }
 
-    /** These results and those of one more level, whose names are new. */
+    /** Returns these results plus those of one more level, whose names are new. */
     AccumulatedResults and(Map<String, Value> more) {
         synchronized (log) {
             if (log.entries.size() == size) {

@@ -6,11 +6,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * How long, and until which invalidation, the results of a function hold for the same arguments.
+ * The caching rules for a function's results, which are cached by arguments.
  *
- * @param timeToLive how long a result may be given again; longer than nothing
- * @param tags words by which results can be invalidated in the region {@link #REGION}
- * @param dependsOn cache entries as {@code region:key}; when one goes, results go with it
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param timeToLive the positive time for which a result may be reused
+ * @param tags the tags that invalidate results in the region {@link #REGION}
+ * @param dependsOn cache entries, as {@code region:key}, whose removal invalidates the results
  * @since 0.1
  */
 public record Cacheability(Duration timeToLive, Set<String> tags, Set<String> dependsOn) {
@@ -19,13 +21,15 @@ public record Cacheability(Duration timeToLive, Set<String> tags, Set<String> de
     public static final String REGION = "rpc.results";
 
     /**
-     * @throws MpregRequestException if the results live no time
+     * Validates and copies the rules.
+     *
+     * @throws MpregRequestException if the time to live is not positive
      */
     public Cacheability {
         Objects.requireNonNull(timeToLive, "timeToLive");
         if (timeToLive.isNegative() || timeToLive.isZero()) {
             throw MpregRequestException.field(
-                    "timeToLive", "it must be longer than nothing, was " + timeToLive);
+                    "timeToLive", "it must be positive, was " + timeToLive);
         }
         tags = Set.copyOf(tags);
         dependsOn = Set.copyOf(dependsOn);

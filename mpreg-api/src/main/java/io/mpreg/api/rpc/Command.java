@@ -15,15 +15,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a function within a request.
  *
+ * <pre>{@code
+ * Command.of("tax", "prices.tax", Ref.to("order").field("total")).kwarg("country", "DE")
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable if the arguments are.
+ *
  * @param name its name within the request: at most 100 letters, digits, {@code _} and {@code -}
  * @param function the function to call
  * @param args the positional arguments; may hold nulls and {@link Ref}s at any depth
  * @param kwargs the named arguments; likewise
- * @param resources what the provider must have
- * @param version which versions of the function fit, such as {@code >=1.2,<2}; empty for any
+ * @param resources the resources that the provider must have
+ * @param version the version constraint, such as {@code >=1.2,<2}; empty for any version
  * @param functionId the id that the function must have, if any
- * @param targetCluster the cluster to run in, if it matters
- * @param timeout how long it may run, instead of the node's default
+ * @param targetCluster the cluster id that the provider must have, if any. A node stands alone, so
+ *     only its own id matches
+ * @param timeout the timeout; empty for the node's default
  * @param after events that it waits for
  * @since 0.1
  */
@@ -52,7 +59,7 @@ public record Command(
         after = List.copyOf(after);
     }
 
-    /** A call with positional arguments. */
+    /** Creates a call with positional arguments. */
     public static Command of(String name, String function, @Nullable Object... args) {
         return new Command(
                 name,
@@ -67,14 +74,14 @@ public record Command(
                 List.of());
     }
 
-    /** One more named argument. */
+    /** Returns a copy with one more named argument. */
     public Command kwarg(String key, @Nullable Object value) {
         Map<String, @Nullable Object> more = new LinkedHashMap<>(kwargs);
         more.put(key, value);
         return kwargs(more);
     }
 
-    /** These named arguments instead. */
+    /** Returns a copy with all named arguments replaced. */
     public Command kwargs(Map<String, @Nullable Object> all) {
         return new Command(
                 name,
@@ -89,7 +96,7 @@ public record Command(
                 after);
     }
 
-    /** Only a provider that has all of these. */
+    /** Returns a copy that requires a provider with all these resources. */
     public Command resources(String... required) {
         return new Command(
                 name,
@@ -104,7 +111,10 @@ public record Command(
                 after);
     }
 
-    /** Only a version that fits, such as {@code >=1.2,<2}; the highest of them is called. */
+    /**
+     * Returns a copy with a version constraint such as {@code >=1.2,<2}. The highest matching
+     * version is called.
+     */
     public Command version(String constraint) {
         return new Command(
                 name,
@@ -119,7 +129,7 @@ public record Command(
                 after);
     }
 
-    /** Only a function of this id. */
+    /** Returns a copy that requires a function with this id. */
     public Command functionId(String id) {
         return new Command(
                 name,
@@ -134,7 +144,9 @@ public record Command(
                 after);
     }
 
-    /** Only a provider in this cluster. */
+    /**
+     * Returns a copy that requires a provider with this cluster id. Only the node's own id matches.
+     */
     public Command targetCluster(String cluster) {
         return new Command(
                 name,
@@ -149,7 +161,7 @@ public record Command(
                 after);
     }
 
-    /** How long it may run; the request's time bounds it as well. */
+    /** Returns a copy with a timeout. The request's timeout applies as well. */
     public Command timeout(Duration time) {
         return new Command(
                 name,
@@ -164,7 +176,7 @@ public record Command(
                 after);
     }
 
-    /** Waits for one more event before it starts. */
+    /** Returns a copy that waits for one more event before it starts. */
     public Command after(EventDependency event) {
         List<EventDependency> more = new ArrayList<>(after);
         more.add(event);

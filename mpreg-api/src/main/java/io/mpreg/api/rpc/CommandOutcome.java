@@ -5,17 +5,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What became of one command.
+ * The outcome of one command.
  *
- * @param status how it ended
- * @param value its result; there if it succeeded
- * @param error what failed; there if it failed, timed out or was cancelled
- * @param skippedBecause the command whose failure kept it from running; there if it was skipped
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param status its final status
+ * @param value its result, if it succeeded
+ * @param error the error, if it failed, timed out or was cancelled
+ * @param skippedBecause the command whose failure kept it from running, if it was skipped
  * @param level its level in the graph, counted from 0
- * @param node where it ran; empty if it did not
- * @param attempt which attempt decided, counted from 1; 0 if it did not run
- * @param durationMs how long it ran, in milliseconds
- * @param waitedMs how long it waited for others, in milliseconds
+ * @param node the node that ran it; empty if it did not run
+ * @param attempt the number of the final attempt, counted from 1; 0 if it did not run
+ * @param durationMs its running time in milliseconds
+ * @param waitedMs the time it waited for its dependencies, in milliseconds
  * @since 0.1
  */
 public record CommandOutcome(
@@ -38,10 +40,10 @@ public record CommandOutcome(
     }
 
     /**
-     * Why a command failed.
+     * The error of a command.
      *
      * @param code the stable code, such as {@code MPREG-1003}
-     * @param message what happened
+     * @param message the description of the error
      */
     public record Error(String code, String message) {}
 }

@@ -4,16 +4,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How far a command is.
+ * The progress of a command.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param requestId its request
  * @param command its name in the request
- * @param function what it calls
- * @param node where it runs or ran; empty if it did not
- * @param status how it ended; empty while it runs
- * @param percent how far the function says it is, 0 to 100
- * @param step what the function says it does; empty if it says nothing
- * @param runningMs for how long it runs or ran, in milliseconds
+ * @param function the function that it calls
+ * @param node the node that runs or ran it; empty if it did not run
+ * @param status its final status; empty while it runs
+ * @param percent the progress reported by the function, 0 to 100
+ * @param step the step reported by the function; empty if there is none
+ * @param runningMs its running time so far, in milliseconds
  * @since 0.1
  */
 public record CommandProgress(
@@ -35,12 +37,12 @@ public record CommandProgress(
         Objects.requireNonNull(step, "step");
     }
 
-    /** The id by which topics and {@link RpcClient#progress} know the command. */
+    /** Returns the command's id as used in topics and by {@link RpcClient#progress}. */
     public String commandId() {
         return commandId(requestId, command);
     }
 
-    /** The id of a command of a request. */
+    /** Returns the id of a command of a request. */
     public static String commandId(String requestId, String command) {
         return requestId + ":" + command;
     }

@@ -1,7 +1,7 @@
 package io.mpreg.api.rpc;
 
 /**
- * How a command ended.
+ * The final status of a command.
  *
  * @since 0.1
  */

@@ -9,27 +9,33 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event that a command waits for; its payload can be referred to under the dependency's name.
+ * An event that a command waits for. The command's arguments can refer to the event's value by the
+ * dependency's name.
+ *
+ * <pre>{@code
+ * Command.of("ship", "orders.ship", Ref.to("paid"))
+ *         .after(EventDependency.on("paid", Type.PUBSUB_MESSAGE, "orders.42.paid"))
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable if the operands and the default value are.
  *
  * @param name the name by which a {@link Ref} reaches the event's value
  * @param type the system that the event comes from
- * @param pattern a topic pattern over the events of that system: over the topic of a message,
- *     {@code queue.event} of a queue, {@code region.key} of a cache, {@code
- *     requestId:command.event} of a command, {@code cluster.event} of a federation; or the full
- *     topic of these events
+ * @param pattern a topic pattern for the events of that system: the topic of a publication, {@code
+ *     queue.event} for a queue, {@code region.key} for the cache, {@code requestId:command.event}
+ *     for a command. The full topic of the event is accepted too
  * @param filter headers that the event must have with these values
- * @param field the path in the payload that is the value; empty for the whole payload
- * @param strategy when the value counts as there. Conditions, a batch and a delay act with every
- *     strategy, in this order
- * @param conditions the conditions that an event must fulfil to count, all of them; needed for
- *     {@link Strategy#CONDITIONAL}
+ * @param field the path of the value in the payload; empty for the whole payload
+ * @param strategy the rule that satisfies the dependency. Conditions, batch and delay apply with
+ *     every strategy, in this order
+ * @param conditions the conditions that an event must all meet; required for {@link
+ *     Strategy#CONDITIONAL}
  * @param delay the wait after the event, or after the last one of a batch
- * @param batchCount how many events the value consists of; 0 for no such limit
- * @param batchTime how long after the first event further ones are collected; zero for no such
- *     limit
- * @param timeout how long to wait, instead of the node's default
- * @param required whether the command fails when the event does not come
- * @param defaultValue the value of an event that is not required and did not come
+ * @param batchCount the number of events in a batch; 0 for no limit
+ * @param batchTime the time for collecting a batch, from its first event; zero for no limit
+ * @param timeout the timeout; empty for the node's default
+ * @param required whether the command fails if the event does not arrive
+ * @param defaultValue the value to use if an optional event does not arrive
  * @since 0.1
  */
 public record EventDependency(
@@ -47,7 +53,10 @@ public record EventDependency(
         boolean required,
         @Nullable Object defaultValue) {
 
-    /** Where an event comes from. */
+    /**
+     * The source of an event. {@link #FEDERATION_SYNC} is reserved: a node stands alone and has no
+     * such events.
+     */
     public enum Type {
         RPC_COMMAND,
         QUEUE_MESSAGE,
@@ -57,24 +66,25 @@ public record EventDependency(
         EXTERNAL_EVENT
     }
 
-    /** When the value of an event counts as there. */
+    /** The rule that decides when a dependency is satisfied. */
     public enum Strategy {
-        /** With the first event that counts. */
+        /** At the first matching event. */
         IMMEDIATE,
         /** After a number of events or a time after the first; the value is the list of them. */
         BATCH,
         /** A fixed time after the first event. */
         DELAYED,
-        /** With the first event that fulfils a condition. */
+        /** At the first event that meets the conditions. */
         CONDITIONAL
     }
 
     /**
-     * What a value must fulfil.
+     * A condition on the payload of an event.
      *
      * @param field the path in the payload to look at; empty for the whole payload
-     * @param operator how to compare
-     * @param operand with what; for {@link Operator#EXISTS} whether it shall exist
+     * @param operator the comparison
+     * @param operand the value to compare with; for {@link Operator#EXISTS}, whether the field must
+     *     exist
      */
     public record Condition(String field, Operator operator, @Nullable Object operand) {
         public Condition {
@@ -83,7 +93,7 @@ public record EventDependency(
         }
     }
 
-    /** How a condition compares. */
+    /** The comparison of a condition. */
     public enum Operator {
         EQUALS,
         EXISTS,
@@ -91,7 +101,7 @@ public record EventDependency(
         LESS
     }
 
-    /** A dependency with one condition at most. */
+    /** Creates a dependency with one condition at most. */
     public EventDependency(
             String name,
             Type type,
@@ -135,7 +145,9 @@ public record EventDependency(
         Objects.requireNonNull(timeout, "timeout");
     }
 
-    /** The first event that matches, required, within the node's default time. */
+    /**
+     * Creates a required dependency on the first matching event, with the node's default timeout.
+     */
     public static EventDependency on(String name, Type type, String pattern) {
         return new EventDependency(
                 name,
@@ -153,12 +165,12 @@ public record EventDependency(
                 null);
     }
 
-    /** The first condition, if there is one. */
+    /** Returns the first condition, if there is one. */
     public Optional<Condition> condition() {
         return conditions.stream().findFirst();
     }
 
-    /** The place in the payload that is the value. */
+    /** Returns a copy that takes its value from this path in the payload. */
     public EventDependency field(String path) {
         return new EventDependency(
                 name,
@@ -176,7 +188,7 @@ public record EventDependency(
                 defaultValue);
     }
 
-    /** How long to wait, instead of the node's default. */
+    /** Returns a copy with a timeout instead of the node's default. */
     public EventDependency timeout(Duration time) {
         return new EventDependency(
                 name,
@@ -194,7 +206,7 @@ public record EventDependency(
                 defaultValue);
     }
 
-    /** Only an event that has these headers with these values. */
+    /** Returns a copy that accepts only events with these header values. */
     public EventDependency filter(Map<String, String> headers) {
         return new EventDependency(
                 name,
@@ -212,7 +224,10 @@ public record EventDependency(
                 defaultValue);
     }
 
-    /** A fixed time after the first event, or after the last one of a batch. */
+    /**
+     * Returns a copy that waits a fixed time after the first event, or after the last event of a
+     * batch.
+     */
     public EventDependency delayed(Duration time) {
         return new EventDependency(
                 name,
@@ -231,11 +246,10 @@ public record EventDependency(
     }
 
     /**
-     * With a number of events, or a time after the first of them, whichever comes first; the value
-     * is the list of them.
+     * Returns a copy that collects a list of events until the count or the time is reached.
      *
-     * @param count how many events; 0 for no such limit
-     * @param time how long after the first one; zero for no such limit
+     * @param count the number of events; 0 for no limit
+     * @param time the time from the first event; zero for no limit
      */
     public EventDependency batch(int count, Duration time) {
         return new EventDependency(
@@ -255,10 +269,11 @@ public record EventDependency(
     }
 
     /**
-     * Only an event whose payload fulfils this condition as well.
+     * Returns a copy with one more condition on the payload.
      *
-     * @param path the place in the payload to look at; empty for the whole payload
-     * @param operand what is compared with; for {@link Operator#EXISTS} whether it shall exist
+     * @param path the path in the payload; empty for the whole payload
+     * @param operand the value to compare with; for {@link Operator#EXISTS}, whether the field must
+     *     exist
      */
     public EventDependency when(String path, Operator operator, @Nullable Object operand) {
         List<Condition> all = new ArrayList<>(conditions);
@@ -279,7 +294,7 @@ public record EventDependency(
                 defaultValue);
     }
 
-    /** Does without the event, with this value instead, when it does not come in time. */
+    /** Returns a copy that uses this value if the event does not arrive in time. */
     public EventDependency orElse(@Nullable Object value) {
         return new EventDependency(
                 name,

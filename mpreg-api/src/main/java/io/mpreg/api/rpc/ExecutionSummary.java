@@ -3,16 +3,18 @@ package io.mpreg.api.rpc;
 import java.util.List;
 
 /**
- * Where the time of a request went; all times in milliseconds.
+ * The timing of a request, in milliseconds.
  *
- * @param totalMs the whole request
- * @param levels how many levels its graph has
- * @param levelMs per level, from the first start to the last end
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param totalMs the time of the whole request
+ * @param levels the number of levels in its graph
+ * @param levelMs the time of each level, from the first start to the last end
  * @param bottleneckLevel the index of the slowest level; -1 if there is none
  * @param averageLevelMs the mean of {@code levelMs}
  * @param maxParallel the most commands that ran at the same time
- * @param nodes where commands ran
- * @param crossClusterHops how many calls went to another cluster
+ * @param nodes the nodes that ran commands
+ * @param crossClusterHops reserved; 0, because a node stands alone
  * @since 0.1
  */
 public record ExecutionSummary(

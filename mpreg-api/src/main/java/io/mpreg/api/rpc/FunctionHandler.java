@@ -3,7 +3,10 @@ package io.mpreg.api.rpc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a function.
+ * The implementation of a function.
+ *
+ * <p><b>Threads.</b> Up to {@link FunctionSpec#concurrency()} invocations run at a time, on threads
+ * of the server or the remote client.
  *
  * @since 0.1
  */
@@ -11,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 public interface FunctionHandler {
 
     /**
-     * Runs the function on a thread of the server. A {@link java.util.concurrent.CompletionStage}
-     * as the result means that the value comes later.
+     * Runs the function. It may return a {@link java.util.concurrent.CompletionStage} to supply the
+     * value later.
      *
-     * @throws Exception if it fails; the caller gets the message, the log gets the rest
+     * @throws Exception if it fails; the caller gets the message, and the log gets the stack trace
      */
     @Nullable Object invoke(RpcContext context) throws Exception;
 }

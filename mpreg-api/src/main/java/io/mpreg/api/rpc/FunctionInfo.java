@@ -7,18 +7,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A function that can be called, at one version.
+ * One version of a registered function.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param name the function's name
  * @param functionId its id, one-to-one with the name
  * @param version the version as it was registered
- * @param resources what its providers have
- * @param tags words for people who look for functions
+ * @param resources the resources of its providers
+ * @param tags keywords for finding the function
  * @param idempotent whether running it twice is harmless
- * @param description for people
- * @param parameters what each parameter is, by name and in their order; for people
- * @param result what the result is; for people
- * @param nodes where it is provided
+ * @param description a readable description
+ * @param parameters the description of each parameter, by name and in order
+ * @param result the description of the result
+ * @param nodes the nodes that provide it
  * @since 0.1
  */
 public record FunctionInfo(

@@ -1,17 +1,19 @@
 package io.mpreg.api.rpc;
 
 /**
- * How the calls of one function went, as seen by the callers at one node; times in milliseconds.
+ * The call statistics of one function, as seen by its callers. Times are in milliseconds.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param function the function's name
- * @param calls how many ended
- * @param errors how many of them did not succeed
- * @param inFlight how many run at present
- * @param totalMs how long all of them ran together
- * @param p50Ms half of them ran at most so long
- * @param p95Ms 95 of 100 ran at most so long
- * @param p99Ms 99 of 100 ran at most so long
- * @param averageWaitMs how long they waited for what they depended on, on average
+ * @param calls the number of finished calls
+ * @param errors the number of finished calls that did not succeed
+ * @param inFlight the number of calls in flight
+ * @param totalMs the total running time
+ * @param p50Ms the median running time
+ * @param p95Ms the 95th percentile of the running time
+ * @param p99Ms the 99th percentile of the running time
+ * @param averageWaitMs the mean time spent waiting for dependencies
  * @since 0.1
  */
 public record FunctionReport(

@@ -10,19 +10,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A function to be provided.
+ * The name and options of a function to register.
+ *
+ * <pre>{@code
+ * FunctionSpec spec = FunctionSpec.named("prices.total").version("1.2").idempotent(true);
+ * }</pre>
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param name the function's name: segments of the topic grammar joined by dots
  * @param functionId its id, one-to-one with the name; the name itself unless given
  * @param version {@code 1}, {@code 1.2} or {@code v1.2.3}
- * @param resources what this provider has
- * @param tags words for people who look for functions
- * @param idempotent whether running it twice is harmless, so that it may be tried again
- * @param concurrency how many invocations may run at a time; 0 for the node's default
- * @param description for people
- * @param parameters what each parameter is, by name and in their order; for people
- * @param result what the result is; for people
- * @param cacheable how long its results hold for the same arguments; empty if they must not be kept
+ * @param resources the resources of this provider
+ * @param tags keywords for finding the function
+ * @param idempotent whether running it twice is harmless, so that it may be retried
+ * @param concurrency the maximum number of concurrent invocations; 0 for the node's default
+ * @param description a readable description
+ * @param parameters the description of each parameter, by name and in order
+ * @param result the description of the result
+ * @param cacheable the caching rules for its results; empty if they must not be cached
  * @param topics patterns of topics that call it: each message is one call at one provider, with the
  *     payload as its only argument and with the guarantee of the publication
  * @param publishTo the topic on which the result of such a call is published, unless it is null
@@ -43,7 +49,7 @@ public record FunctionSpec(
         List<String> topics,
         Optional<String> publishTo) {
 
-    /** A function that no topic calls. */
+    /** Creates a function that no topic calls. */
     public FunctionSpec(
             String name,
             Optional<String> functionId,
@@ -72,7 +78,7 @@ public record FunctionSpec(
                 Optional.empty());
     }
 
-    /** A function whose results are not kept. */
+    /** Creates a function whose results are not cached. */
     public FunctionSpec(
             String name,
             Optional<String> functionId,
@@ -112,13 +118,13 @@ public record FunctionSpec(
         Objects.requireNonNull(publishTo, "publishTo");
     }
 
-    /** A function of version 1 with default settings. */
+    /** Creates a function of version 1 with default settings. */
     public static FunctionSpec named(String name) {
         return new FunctionSpec(
                 name, Optional.empty(), "1", Set.of(), Set.of(), false, 0, "", Map.of(), "");
     }
 
-    /** The same under an id of its own. */
+    /** Returns a copy with an explicit function id. */
     public FunctionSpec functionId(String id) {
         return with(
                 Optional.of(id),
@@ -132,7 +138,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same at another version. */
+    /** Returns a copy with another version. */
     public FunctionSpec version(String value) {
         return with(
                 functionId,
@@ -146,7 +152,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same by a provider that has these. */
+    /** Returns a copy with these provider resources. */
     public FunctionSpec resources(String... held) {
         return with(
                 functionId,
@@ -160,7 +166,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same with words for people who look for it. */
+    /** Returns a copy with keywords for finding the function. */
     public FunctionSpec tags(String... words) {
         return with(
                 functionId,
@@ -174,7 +180,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same, being tried again when a provider is lost, or not. */
+    /** Returns a copy that allows or forbids a retry when a provider is lost. */
     public FunctionSpec idempotent(boolean harmless) {
         return with(
                 functionId,
@@ -188,7 +194,10 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same with so many invocations at a time; further ones wait, then are refused. */
+    /**
+     * Returns a copy with a limit on concurrent invocations. Further invocations wait, and are
+     * refused if too many wait.
+     */
     public FunctionSpec concurrency(int invocations) {
         return with(
                 functionId,
@@ -202,7 +211,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same with words for people. */
+    /** Returns a copy with a description. */
     public FunctionSpec description(String text) {
         return with(
                 functionId,
@@ -216,7 +225,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same with one more parameter described, after those that are. */
+    /** Returns a copy with one more parameter description appended. */
     public FunctionSpec parameter(String parameter, String text) {
         Map<String, String> more = new LinkedHashMap<>(parameters);
         more.put(parameter, text);
@@ -232,7 +241,7 @@ public record FunctionSpec(
                 result);
     }
 
-    /** The same with a description of the result. */
+    /** Returns a copy with a description of the result. */
     public FunctionSpec result(String text) {
         return with(
                 functionId,
@@ -247,17 +256,16 @@ public record FunctionSpec(
     }
 
     /**
-     * The same, whose result for the same arguments may be given again for that time, to requests
-     * that ask for it.
+     * Returns a copy whose results are cached for the given time, for requests that accept cached
+     * results.
      *
-     * @param words by which its results can be invalidated in the region {@link
-     *     Cacheability#REGION}
+     * @param words the tags that invalidate its results in the region {@link Cacheability#REGION}
      */
     public FunctionSpec cacheable(Duration timeToLive, String... words) {
         return cacheable(new Cacheability(timeToLive, Set.of(words), Set.of()));
     }
 
-    /** The same, whose results may be given again to requests that ask for it. */
+    /** Returns a copy whose results are cached for requests that accept cached results. */
     public FunctionSpec cacheable(Cacheability results) {
         return new FunctionSpec(
                 name,
@@ -276,14 +284,14 @@ public record FunctionSpec(
     }
 
     /**
-     * The same, called by topics as well: for each message on a topic that matches one of these
-     * patterns, with the payload as the only argument. Its providers share the messages.
+     * Returns a copy that is also called for each publication matching one of these patterns, with
+     * the payload as its only argument. The providers share the publications.
      */
     public FunctionSpec topics(String... patterns) {
         return calledBy(List.of(patterns), publishTo);
     }
 
-    /** The same, whose results are published on that topic when a topic has called it. */
+    /** Returns a copy that publishes the results of topic-triggered calls on the given topic. */
     public FunctionSpec publishTo(String topic) {
         return calledBy(topics, Optional.of(topic));
     }

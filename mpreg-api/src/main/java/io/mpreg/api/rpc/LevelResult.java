@@ -6,13 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one level of a request's graph yielded.
+ * The results of one level of a request's graph.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param level its index, counted from 0
- * @param results the values of its succeeded commands
+ * @param results the values of its successful commands
  * @param accumulated the values of this and all earlier levels
- * @param completedLevels how many levels were complete
- * @param totalLevels how many there are
+ * @param completedLevels the number of completed levels
+ * @param totalLevels the number of levels
  * @param progress the completed share, 0 to 100
  * @param elapsedMs time since the request was accepted, in milliseconds
  * @since 0.1
@@ -35,10 +37,10 @@ public record LevelResult(
     }
 
     /**
-     * The first level of a graph.
+     * Creates the result of the first level.
      *
-     * @param results the values of its succeeded commands
-     * @param totalLevels how many levels there are
+     * @param results the values of its successful commands
+     * @param totalLevels the number of levels
      * @param elapsedMs time since the request was accepted, in milliseconds
      */
     public static LevelResult first(Map<String, Value> results, int totalLevels, double elapsedMs) {
@@ -53,9 +55,9 @@ public record LevelResult(
     }
 
     /**
-     * The level behind this one. What both have accumulated is shared, not copied.
+     * Creates the result of the next level. The accumulated values are shared, not copied.
      *
-     * @param own the values of its succeeded commands
+     * @param own the values of its successful commands
      * @param elapsed time since the request was accepted, in milliseconds
      */
     public LevelResult next(Map<String, Value> own, double elapsed) {

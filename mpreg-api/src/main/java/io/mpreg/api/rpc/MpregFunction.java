@@ -7,12 +7,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a method of a CDI bean a function that others can call.
+ * Registers a method of a CDI bean as a function.
  *
- * <p>Parameters are taken by position first, the rest by name; one of type {@code Optional} may be
- * missing, one of type {@code Map} alone gets all named arguments, and one of type {@link
- * RpcContext} gets the invocation. A returned {@link java.util.concurrent.CompletionStage} means
- * that the value comes later.
+ * <p>Arguments are bound by position first, the rest by name. An {@code Optional} parameter may be
+ * omitted, a sole {@code Map} parameter gets all named arguments, and an {@link RpcContext}
+ * parameter gets the invocation. The method may return a {@link
+ * java.util.concurrent.CompletionStage} to supply the value later.
  *
  * <pre>{@code
  * @ApplicationScoped
@@ -21,6 +21,17 @@ import java.lang.annotation.Target;
  *     public double total(List<Line> lines) { ... }
  * }
  * }</pre>
+ *
+ * <p>On a method of an {@link MpregService} interface, {@link #value} names the function to call.
+ * The other members describe a provider and do not affect the call.
+ *
+ * <p><b>Threads.</b> Up to {@link #concurrency} calls run at a time, each with a request context
+ * and the request's {@linkplain io.mpreg.api.Correlation correlation id}.
+ *
+ * <p><b>Transactions.</b> The caller's transaction is not propagated.
+ *
+ * <p><b>Failure.</b> An exception fails the command, and the caller gets its message. An invalid
+ * annotation keeps the application from starting.
  *
  * @since 0.1
  */
@@ -35,28 +46,28 @@ public @interface MpregFunction {
     /** The function's version. */
     String version() default "1";
 
-    /** What this provider has. */
+    /** The resources of this provider. */
     String[] resources() default {};
 
-    /** Whether running it twice is harmless, so that it may be tried again. */
+    /** Whether running the function twice is harmless, so that it may be retried. */
     boolean idempotent() default false;
 
-    /** How many invocations may run at a time; 0 for the node's default. */
+    /** The maximum number of concurrent invocations; 0 for the node's default. */
     int concurrency() default 0;
 
-    /** For people. */
+    /** A description for lists of functions. */
     String description() default "";
 
-    /** Words for people who look for functions. */
+    /** Keywords for finding the function. */
     String[] tags() default {};
 
     /**
-     * How long a result holds for the same arguments, such as {@code 10m}, so that it may be given
-     * again without a call; empty if it must not be kept. See {@link Cacheability}.
+     * The time for which a result may be reused for the same arguments, such as {@code 10m}; empty
+     * for no caching. See {@link Cacheability}.
      */
     String cacheFor() default "";
 
-    /** Words by which kept results can be invalidated. */
+    /** The tags that invalidate cached results. Requires {@link #cacheFor}. */
     String[] cacheTags() default {};
 
     /**
@@ -65,6 +76,8 @@ public @interface MpregFunction {
      */
     String[] topics() default {};
 
-    /** The topic on which the result of a call by a topic is published; empty for none. */
+    /**
+     * The topic for the results of topic-triggered calls; empty for none. Requires {@link #topics}.
+     */
     String publishTo() default "";
 }

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Asks for an interface whose methods are calls of functions: {@code prefix.method}, or what {@link
- * MpregFunction} on the method says. It stands where the interface is injected, and may stand on
- * the interface as well; what is not set at the former is taken from the latter.
+ * Injects a proxy of an interface whose methods call functions. A method calls {@code
+ * prefix.method}, or the function named by its {@link MpregFunction}. The annotation goes on the
+ * injection point and optionally on the interface, which then supplies the defaults.
  *
  * <pre>{@code
  * @MpregService("prices")
@@ -21,6 +21,11 @@ import java.lang.annotation.Target;
  * @Inject @MpregService PriceApi prices;
  * }</pre>
  *
+ * <p><b>Threads.</b> The proxy is thread-safe.
+ *
+ * <p><b>Failure.</b> A method fails like {@link RpcClient#call}. An invalid annotation keeps the
+ * application from starting.
+ *
  * @see MpregServices
  * @since 0.1
  */
@@ -30,20 +35,20 @@ import java.lang.annotation.Target;
 public @interface MpregService {
 
     /**
-     * What the names of the functions begin with, without the dot; unless given, the name of the
-     * interface with a small first letter.
+     * The prefix of the function names, without the dot. The default is the interface's name with a
+     * lower-case first letter.
      */
     String value() default "";
 
-    /** Which versions of the functions fit, such as {@code >=1.2,<2}; empty for any. */
+    /** The version constraint, such as {@code >=1.2,<2}; empty for any version. */
     String version() default "";
 
     /**
-     * How long a call may take, such as {@code 500ms} or {@code 30s}; empty for the node's time.
+     * The timeout of a call, such as {@code 500ms} or {@code 30s}; empty for the node's default.
      */
     String timeout() default "";
 
-    /** What the providers must have. */
+    /** The resources that providers must have. */
     String[] resources() default {};
 
     /**

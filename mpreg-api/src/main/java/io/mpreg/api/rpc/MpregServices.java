@@ -12,25 +12,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes objects whose methods are calls of functions; what {@code @Inject @MpregService} does, for
- * where nothing is injected.
+ * A factory of proxies whose methods call functions: the equivalent of
+ * {@code @Inject @MpregService} without CDI.
  *
  * <pre>{@code
  * PriceApi prices = MpregServices.proxy(mpreg, PriceApi.class);
  * double total = prices.total(lines);
  * }</pre>
  *
- * <p>A method calls {@code prefix.method}, or the function that {@link MpregFunction} on it names.
- * It waits for the result and converts it to its return type; a method that returns a {@link
- * java.util.concurrent.CompletionStage} or {@code CompletableFuture} does not wait. Arguments go by
- * position, or by name where {@link MpregService#byName} says so; a {@code void} method waits for
- * the end. An absent result of type {@code Optional} is JSON null. Default methods run as they are
- * unless they carry {@link MpregFunction}.
+ * <p>A method calls {@code prefix.method}, or the function named by its {@link MpregFunction}. It
+ * waits for the result, even if it is {@code void}, and converts it to the return type. A method
+ * that returns a {@link java.util.concurrent.CompletionStage} or {@code CompletableFuture} does not
+ * wait. JSON null becomes an empty {@code Optional}. Arguments are passed by position unless {@link
+ * MpregService#byName} is set. Default methods run locally unless they have {@link MpregFunction}.
  *
- * <p><b>Threads.</b> The objects are safe for use by any number of threads.
+ * <p><b>Threads.</b> The proxies are thread-safe.
  *
- * <p><b>Failure.</b> A method fails as {@link RpcClient#call} does: {@link
- * io.mpreg.api.MpregRpcException} and its siblings, with the code of the call.
+ * <p><b>Transactions.</b> The caller's transaction is not propagated.
+ *
+ * <p><b>Failure.</b> A method fails like {@link RpcClient#call}, with an {@link
+ * io.mpreg.api.MpregException} that has the code of the call.
  *
  * @since 0.1
  */
@@ -39,15 +40,17 @@ public final class MpregServices {
     private MpregServices() {}
 
     /**
-     * An object of the interface, with the settings that {@link MpregService} on it says.
+     * Creates a proxy with the settings of the interface's {@link MpregService}.
      *
-     * @throws MpregRequestException if it is no interface or its settings are wrong
+     * @throws MpregRequestException if the type is not an interface or its settings are invalid
      */
     public static <T> T proxy(MpregClient client, Class<T> api) {
         return proxy(client, api, Optional.empty());
     }
 
-    /** An object of the interface; what these settings leave out is taken from the interface. */
+    /**
+     * Creates a proxy with the given settings. The interface's annotation supplies the defaults.
+     */
     public static <T> T proxy(MpregClient client, Class<T> api, MpregService settings) {
         return proxy(client, api, Optional.of(settings));
     }
@@ -79,7 +82,6 @@ public final class MpregServices {
                         new Handler(client, api, settings.prefix(), Map.copyOf(methods))));
     }
 
-    /** Calls. */
     private record Handler(
             MpregClient client, Class<?> api, String prefix, Map<Method, ServiceMethod> methods)
             implements InvocationHandler {

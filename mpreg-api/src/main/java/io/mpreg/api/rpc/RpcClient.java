@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls functions and graphs of them, and provides functions to others.
+ * The client that calls functions, runs graphs of calls, and provides functions.
  *
  * <pre>{@code
  * double price = mpreg.rpc().call("prices.total", 17).as(Double.class);
@@ -17,14 +17,17 @@ import org.jspecify.annotations.Nullable;
  *         context -> total(context.arg(0, Integer.class)));
  * }</pre>
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Functions run on threads of the server,
- * on behalf of the client that registered them; so does what follows on a returned stage, on behalf
- * of the client that called. A function that waits for another call keeps its thread meanwhile: let
- * it return the stage instead.
+ * <p><b>Threads.</b> Thread-safe. Functions run on threads of the server or the remote client, in
+ * the context of the client that registered them. Actions that depend on a returned stage run in
+ * the context of the calling client. A function that waits for another call blocks its thread;
+ * return the stage instead.
  *
- * <p><b>Failure.</b> A broken graph fails the request with {@link io.mpreg.api.ErrorCode#BAD_GRAPH}
- * before anything runs. A command that fails does not fail the request: look at {@link
- * RpcResult#outcomes()}.
+ * <p><b>Transactions.</b> The caller's transaction is not propagated, and a rollback does not undo
+ * a call.
+ *
+ * <p><b>Failure.</b> An invalid graph fails the request with {@link
+ * io.mpreg.api.ErrorCode#BAD_GRAPH} before anything runs. A failed command does not fail the
+ * request: see {@link RpcResult#outcomes()}.
  *
  * @since 0.1
  */
@@ -47,39 +50,38 @@ public interface RpcClient {
     CompletionStage<RpcResult> executeAsync(RpcRequest request);
 
     /**
-     * Hands over a request that outlives this client and restarts of the node, and does not wait
-     * for its end.
+     * Submits a durable request, which outlives this client and restarts of the node, without
+     * waiting for its result.
      *
-     * <p>When this returns, the request is on stable storage: it runs as soon as it can, again if
-     * the node stops meanwhile, so each function runs at least once, with the same {@link
-     * RpcContext#idempotencyKey}. A function that nobody provides at the time is waited for. {@link
-     * #result} has the outcome. A request with an id that was handed over before is the same
-     * request and does not run once more.
+     * <p>The request is on stable storage when this method returns. It runs as soon as possible,
+     * and again if the node stops meanwhile, so each function runs at least once, with the same
+     * {@link RpcContext#idempotencyKey}. The request waits for functions that have no provider yet.
+     * {@link #result} returns the outcome. Submitting a request again under the same id does not
+     * run it again.
      *
-     * <p>{@link #execute} and {@link #executeAsync} do the same and wait for the end, if the
-     * request's delivery is {@link io.mpreg.api.Guarantee#AT_LEAST_ONCE}.
+     * <p>With the delivery {@link io.mpreg.api.Guarantee#AT_LEAST_ONCE}, {@link #execute} and
+     * {@link #executeAsync} do the same and wait for the result.
      *
      * @return the request's id
      * @throws io.mpreg.api.MpregLimitException if too many requests wait already
-     * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#CONFLICT} if another
-     *     request was handed over under that id
+     * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#CONFLICT} if a
+     *     different request was submitted under that id
      */
     String submit(RpcRequest request);
 
-    /** The same without waiting for stable storage; the stage has the request's id. */
+    /** Submits a durable request without blocking. The stage completes with the request's id. */
     CompletionStage<String> submitAsync(RpcRequest request);
 
     /**
-     * What became of a request that was handed over by {@link #submit}, or executed with {@link
-     * io.mpreg.api.Guarantee#AT_LEAST_ONCE}; it is kept for a time that the node's configuration
-     * says.
+     * Returns the result of a request that was {@linkplain #submit submitted} or executed with
+     * {@link io.mpreg.api.Guarantee#AT_LEAST_ONCE}. The node keeps results for a configurable time.
      *
-     * @return empty if it has not ended yet, or is not known, or no more
+     * @return empty if the request is unfinished or unknown, or its result has expired
      */
     Optional<RpcResult> result(String requestId);
 
     /**
-     * Cancels a request that runs.
+     * Cancels a running request.
      *
      * @return false if there is none with that id
      */
@@ -95,26 +97,26 @@ public interface RpcClient {
      */
     Registration register(FunctionSpec spec, FunctionHandler handler);
 
-    /** The functions whose names match a topic pattern; {@code #} for all. */
+    /** Returns the functions whose names match a topic pattern; {@code #} for all. */
     List<FunctionInfo> functions(String pattern);
 
-    /** What a request would do; nothing runs. */
+    /** Returns the plan of a request without running it. */
     RpcPlan explain(RpcRequest request);
 
     /**
-     * How far a command is. Those that run are known; of those that ended the latest are, if their
-     * request published its progress.
+     * Returns the progress of a command. The node knows running commands, and recently finished
+     * ones whose request published its progress.
      *
-     * <p>To be told instead of asking, subscribe to {@code mpreg.rpc.command.*.progress} and the
-     * topics beside it.
+     * <p>For notifications, subscribe to {@code mpreg.rpc.command.*.progress} and its sibling
+     * topics.
      *
      * @param commandId {@code requestId:command}
      */
     Optional<CommandProgress> progress(String commandId);
 
-    /** The commands that run at present. */
+    /** Returns the running commands. */
     List<CommandProgress> active();
 
-    /** How the calls of each function went, those that took the most time first. */
+    /** Returns the call statistics of each function, by descending total time. */
     List<FunctionReport> analytics();
 }

@@ -11,73 +11,73 @@ import org.jspecify.annotations.Nullable;
 /**
  * One invocation, as the function sees it.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
 public interface RpcContext {
 
-    /** The positional arguments. */
+    /** Returns the positional arguments. */
     List<Value> args();
 
-    /** The named arguments. */
+    /** Returns the named arguments. */
     Map<String, Value> kwargs();
 
     /**
-     * A positional argument converted.
+     * Converts a positional argument.
      *
      * @throws io.mpreg.api.MpregRequestException if there is none or it is not of that type; the
      *     message names the argument and the type
      */
     <T> @Nullable T arg(int index, Type type);
 
-    /** A named argument converted; fails like {@link #arg}. */
+    /** Converts a named argument; fails like {@link #arg}. */
     <T> @Nullable T kwarg(String name, Type type);
 
-    /** The id of the request. */
+    /** Returns the id of the request. */
     String requestId();
 
-    /** The name of the command within the request. */
+    /** Returns the name of the command within the request. */
     String command();
 
-    /** The function that was called. */
+    /** Returns the function that was called. */
     String function();
 
-    /** The version that was chosen. */
+    /** Returns the version that was chosen. */
     String version();
 
-    /** What ties together everything that the request causes. */
+    /** Returns the id that links all effects of the request. */
     String correlationId();
 
     /**
-     * Who called, as the server has authenticated them; empty for applications in the server and
-     * where nobody was authenticated.
+     * Returns the authenticated caller; empty for applications in the server and for
+     * unauthenticated callers.
      */
     Optional<String> principal();
 
-    /** The same for every attempt of the same call. */
+    /** Returns a key that is the same for every attempt of this call. */
     String idempotencyKey();
 
-    /** Time left until the caller gives up; zero if it is over. */
+    /** Returns the time until the call times out; zero if it has. */
     Duration timeLeft();
 
-    /** Whether the caller has cancelled. */
+    /** Returns whether the caller has cancelled. */
     boolean isCancelled();
 
-    /** Runs when the caller cancels; at once if it has. */
+    /** Runs an action when the caller cancels, or at once if it already has. */
     void onCancel(Runnable action);
 
     /**
-     * Tells how far the function is.
+     * Reports the function's progress.
      *
      * @param percent 0 to 100
-     * @param step what it does at present
+     * @param step the current step
      */
     void progress(double percent, String step);
 
     /**
-     * A request as a part of this invocation: with its correlation id, and with no more time than
-     * this invocation has left.
+     * Returns a copy of a request for a nested call, with this invocation's correlation id and at
+     * most its remaining time.
      */
     default RpcRequest part(RpcRequest request) {
         Duration left = timeLeft();

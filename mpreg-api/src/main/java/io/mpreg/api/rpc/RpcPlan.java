@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a request would do.
+ * The execution plan of a request.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param levels the names of its commands, level by level
- * @param candidates per command every provider that was considered
+ * @param candidates the providers considered for each command
  * @since 0.1
  */
 public record RpcPlan(List<List<String>> levels, Map<String, List<Candidate>> candidates) {
@@ -25,10 +27,10 @@ public record RpcPlan(List<List<String>> levels, Map<String, List<Candidate>> ca
      * A provider that was considered for a command.
      *
      * @param provider the registration's id
-     * @param node where it is
-     * @param version the function's version there
+     * @param node the provider's node
+     * @param version the version that it provides
      * @param fits whether it could be chosen
-     * @param reason why, or why not
+     * @param reason the reason that it fits or does not
      */
     public record Candidate(
             String provider, String node, String version, boolean fits, String reason) {}

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A graph of calls. The order of the commands does not matter: each starts the moment everything it
- * refers to is there.
+ * A graph of calls. The order of the commands does not matter: each starts as soon as its
+ * references are resolved.
  *
  * <pre>{@code
  * RpcRequest request = RpcRequest.of(
@@ -20,24 +20,26 @@ import java.util.Optional;
  * List<Offer> offers = mpreg.rpc().execute(request).result("offers").as(type);
  * }</pre>
  *
- * <p>A request can be repeated safely under an id that the caller chose: within a few minutes a
- * command that succeeded under this id with the same arguments is not executed again, its value is
- * remembered. Functions declared idempotent are simply run again.
+ * <p>A request with an id chosen by the caller is safe to repeat. For a few minutes, a command that
+ * succeeded with that id and the same arguments returns its remembered value. Idempotent functions
+ * simply run again.
+ *
+ * <p><b>Threads.</b> Immutable if the arguments are.
  *
  * @param commands the calls
- * @param requestId the id of the request, 1 to 200 characters, unique among the open ones; the node
- *     makes one otherwise
- * @param correlationId the id that ties together everything it causes; the node makes one otherwise
- * @param timeout how long it may take, instead of the node's default
+ * @param requestId the id of the request, 1 to 200 characters and unique among open requests;
+ *     generated if empty
+ * @param correlationId the id that links all its effects; if empty, the calling thread's or a
+ *     generated one
+ * @param timeout the timeout; empty for the node's default
  * @param intermediate whether the results of each level are reported
  * @param summary whether times are reported
  * @param progress whether progress is published on topics
  * @param delivery {@link Guarantee#AT_LEAST_ONCE} for a call that survives restarts
- * @param cacheable whether results may be given that a cacheable function returned earlier for the
- *     same arguments
- * @param priority which of the calls that wait for their turn at a provider goes first
- * @param deadline when the result is worthless; what has no outcome then has timed out, and a
- *     request that was handed over is not run any more
+ * @param cacheable whether cached results of cacheable functions are acceptable
+ * @param priority the rank among the calls that wait at a provider
+ * @param deadline the time at which unfinished commands time out, and after which a submitted
+ *     request no longer runs
  * @since 0.1
  */
 public record RpcRequest(
@@ -53,7 +55,7 @@ public record RpcRequest(
         Priority priority,
         Optional<Instant> deadline) {
 
-    /** A request of normal priority, whose result is worth something whenever it comes. */
+    /** Creates a request with normal priority and no deadline. */
     public RpcRequest(
             List<Command> commands,
             Optional<String> requestId,
@@ -78,7 +80,7 @@ public record RpcRequest(
                 Optional.empty());
     }
 
-    /** A request that runs every function anew. */
+    /** Creates a request that accepts no cached results. */
     public RpcRequest(
             List<Command> commands,
             Optional<String> requestId,
@@ -110,12 +112,12 @@ public record RpcRequest(
         Objects.requireNonNull(deadline, "deadline");
     }
 
-    /** A request of these commands. */
+    /** Creates a request of these commands. */
     public static RpcRequest of(Command... commands) {
         return of(List.of(commands));
     }
 
-    /** A request of these commands. */
+    /** Creates a request of these commands. */
     public static RpcRequest of(List<Command> commands) {
         return new RpcRequest(
                 commands,
@@ -128,7 +130,7 @@ public record RpcRequest(
                 Guarantee.FIRE_AND_FORGET);
     }
 
-    /** The same with one more call. */
+    /** Returns a copy with one more command. */
     public RpcRequest command(Command more) {
         List<Command> all = new ArrayList<>(commands);
         all.add(more);
@@ -136,7 +138,7 @@ public record RpcRequest(
                 all, requestId, correlationId, timeout, intermediate, summary, progress, delivery);
     }
 
-    /** The same under an id that can be cancelled, watched and repeated. */
+    /** Returns a copy with an id by which it can be cancelled, monitored and repeated. */
     public RpcRequest requestId(String id) {
         return with(
                 commands,
@@ -149,7 +151,7 @@ public record RpcRequest(
                 delivery);
     }
 
-    /** The same as a part of something that has a correlation id already. */
+    /** Returns a copy with the given correlation id. */
     public RpcRequest correlationId(String id) {
         return with(
                 commands,
@@ -162,7 +164,7 @@ public record RpcRequest(
                 delivery);
     }
 
-    /** The same with another time; when it is over, commands without outcome have timed out. */
+    /** Returns a copy with a timeout, after which unfinished commands time out. */
     public RpcRequest timeout(Duration time) {
         return with(
                 commands,
@@ -175,13 +177,13 @@ public record RpcRequest(
                 delivery);
     }
 
-    /** The same, reporting the results of each level or not. */
+    /** Returns a copy with the results of each level turned on or off. */
     public RpcRequest intermediate(boolean reported) {
         return with(
                 commands, requestId, correlationId, timeout, reported, summary, progress, delivery);
     }
 
-    /** The same, reporting times or not. */
+    /** Returns a copy with the timing summary turned on or off. */
     public RpcRequest summary(boolean reported) {
         return with(
                 commands,
@@ -194,7 +196,9 @@ public record RpcRequest(
                 delivery);
     }
 
-    /** The same, publishing its course on {@code mpreg.rpc.command.*.*} and beside it, or not. */
+    /**
+     * Returns a copy with progress events, such as {@code mpreg.rpc.command.*.*}, turned on or off.
+     */
     public RpcRequest progress(boolean published) {
         return with(
                 commands,
@@ -207,7 +211,7 @@ public record RpcRequest(
                 delivery);
     }
 
-    /** The same with another guarantee. */
+    /** Returns a copy with another guarantee. */
     public RpcRequest delivery(Guarantee guarantee) {
         return with(
                 commands,
@@ -220,7 +224,7 @@ public record RpcRequest(
                 guarantee);
     }
 
-    /** The same, content with results that cacheable functions returned earlier, or not. */
+    /** Returns a copy that does or does not accept cached results. */
     public RpcRequest cacheable(boolean content) {
         return new RpcRequest(
                 commands,
@@ -236,7 +240,10 @@ public record RpcRequest(
                 deadline);
     }
 
-    /** The same, going before calls of lower priority that wait for their turn at a provider. */
+    /**
+     * Returns a copy with a priority. Its calls overtake calls of lower priority that wait at a
+     * provider.
+     */
     public RpcRequest priority(Priority urgency) {
         return new RpcRequest(
                 commands,
@@ -252,7 +259,7 @@ public record RpcRequest(
                 deadline);
     }
 
-    /** The same with a time from which on its result is worthless. */
+    /** Returns a copy with a deadline. */
     public RpcRequest deadline(Instant end) {
         return new RpcRequest(
                 commands,

@@ -11,15 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What became of a request.
+ * The result of a request.
+ *
+ * <p><b>Threads.</b> Immutable.
  *
  * @param requestId its id
- * @param correlationId the id under which its timeline is found
- * @param results the values of the succeeded commands that nothing depends on
- * @param outcomes what became of each command
+ * @param correlationId the id of its timeline
+ * @param results the values of the successful commands that no other command depends on
+ * @param outcomes the outcome of each command
  * @param successRate the share of commands that succeeded, 0 to 100; 100 for an empty request
- * @param intermediate per level, if asked for
- * @param summary times, if asked for
+ * @param intermediate the results of each level, if requested
+ * @param summary the timing, if requested
  * @since 0.1
  */
 public record RpcResult(
@@ -44,7 +46,7 @@ public record RpcResult(
     }
 
     /**
-     * The value of a command, whether or not others depend on it.
+     * Returns the value of a command, whether or not others depend on it.
      *
      * @throws MpregException with the command's own code if it did not succeed
      */

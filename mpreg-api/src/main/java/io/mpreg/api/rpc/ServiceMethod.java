@@ -18,14 +18,14 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method of an interface that is a call of a function.
+ * An interface method that calls a function.
  *
  * @param function the function's name
- * @param parameters the names of the parameters, where arguments go by name
- * @param returned what the result is converted to
+ * @param parameters the parameter names, if arguments are passed by name
+ * @param returned the type that the result is converted to
  * @param async whether the caller gets a stage
  * @param nothing whether the caller wants no result
- * @param settings how it is called
+ * @param settings the settings of the interface
  */
 record ServiceMethod(
         String function,
@@ -72,7 +72,7 @@ record ServiceMethod(
                 : Object.class;
     }
 
-    /** Calls the function; the result is what the method returns. */
+    /** Calls the function and returns the method's result. */
     @Nullable Object call(RpcClient rpc, @Nullable Object[] arguments) {
         RpcRequest request = request(arguments);
         return async

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the methods of an interface are called.
+ * The effective {@link MpregService} settings of a proxy.
  *
- * @param prefix what the names of functions begin with
- * @param version which versions fit
- * @param timeout how long a call may take
- * @param resources what providers must have
- * @param byName whether arguments go by name
+ * @param prefix the prefix of the function names
+ * @param version the version constraint
+ * @param timeout the timeout of a call
+ * @param resources the resources that providers must have
+ * @param byName whether arguments are passed by name
  */
 record ServiceSettings(
         String prefix,
@@ -26,7 +26,10 @@ record ServiceSettings(
         List<String> resources,
         boolean byName) {
 
-    /** What the injection point says, then what the interface says, then the defaults. */
+    /**
+     * Merges the settings: the injection point overrides the interface, which overrides the
+     * defaults.
+     */
     static ServiceSettings of(Class<?> api, @Nullable MpregService wanted) {
         MpregService declared = api.getAnnotation(MpregService.class);
         String timeout =

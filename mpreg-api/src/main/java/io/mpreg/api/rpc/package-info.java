@@ -1,4 +1,7 @@
-/** Functions, calls of them, and graphs of calls. For application developers. */
+/**
+ * Functions, calls and graphs of calls. Used by applications. Start at {@link
+ * io.mpreg.api.rpc.RpcClient}.
+ */
 @NullMarked
 package io.mpreg.api.rpc;
 

@@ -14,7 +14,7 @@ import javax.management.NotificationListener;
 import javax.management.RuntimeMBeanException;
 
 /**
- * Finds the node that some other class loader of this process has published.
+ * The client side of the bridge to a node that another class loader of this process has published.
  *
  * <p><b>Threads.</b> Stateless.
  *
@@ -26,12 +26,12 @@ public final class Bridge {
 
     private Bridge() {}
 
-    /** Whether a node is published. */
+    /** Returns whether a node is published. */
     public static boolean isThere() {
         return BridgePublication.server().isRegistered(BridgePublication.name());
     }
 
-    /** The class loader of the published node's API classes, for people. */
+    /** Returns a description of the class loader of the published node's API classes. */
     public static Optional<String> classLoader() {
         try {
             return Optional.of(
@@ -45,11 +45,11 @@ public final class Bridge {
     }
 
     /**
-     * Opens a session, as {@link MpregNode#connect} says.
+     * Opens a session; see {@link MpregNode#connect}.
      *
      * @throws io.mpreg.api.MpregUnavailableException if no node is published
      */
-    @SuppressWarnings("unchecked") // the operation's description says so
+    @SuppressWarnings("unchecked") // fixed by the contract of the operation
     public static Consumer<byte[]> connect(String application, Consumer<byte[]> inbound) {
         try {
             return (Consumer<byte[]>)
@@ -67,9 +67,9 @@ public final class Bridge {
     }
 
     /**
-     * Tells when a node is published, on the thread that publishes it.
+     * Runs an action whenever a node is published, on the publishing thread.
      *
-     * @return ends the telling
+     * @return a handle that ends the notifications
      */
     public static AutoCloseable onPublished(Runnable action) {
         NotificationListener listener =
@@ -93,7 +93,7 @@ public final class Bridge {
                 BridgePublication.server()
                         .removeNotificationListener(MBeanServerDelegate.DELEGATE_NAME, listener);
             } catch (InstanceNotFoundException | ListenerNotFoundException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the listener was gone", e);
+                LOG.log(System.Logger.Level.DEBUG, "the listener was already removed", e);
             }
         };
     }

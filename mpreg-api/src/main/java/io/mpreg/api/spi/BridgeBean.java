@@ -59,7 +59,7 @@ final class BridgeBean implements DynamicMBean {
                 || !(arguments[1] instanceof Consumer<?> inbound)) {
             throw new ReflectionException(new NoSuchMethodException(action));
         }
-        @SuppressWarnings("unchecked") // the operation says so; nothing else can be told of it
+        @SuppressWarnings("unchecked") // fixed by the contract of the operation
         Consumer<byte[]> frames = (Consumer<byte[]>) inbound;
         return node.connect(application, frames);
     }
@@ -90,9 +90,9 @@ final class BridgeBean implements DynamicMBean {
                         "Opens a session of the client protocol",
                         new MBeanParameterInfo[] {
                             new MBeanParameterInfo(
-                                    "application", "java.lang.String", "who connects"),
+                                    "application", "java.lang.String", "the application name"),
                             new MBeanParameterInfo(
-                                    "inbound", Consumer.class.getName(), "takes frames")
+                                    "inbound", Consumer.class.getName(), "receives frames")
                         },
                         Consumer.class.getName(),
                         MBeanOperationInfo.ACTION);

@@ -11,10 +11,11 @@ import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
 /**
- * Shows a node to the applications of its process that have their own copy of the API classes: an
- * MBean whose operation {@code connect(String, Consumer)} takes and gives JDK types only.
+ * The node side of the bridge, for applications in the same process that have their own copy of the
+ * API classes. It is an MBean whose operation {@code connect(String, Consumer)} uses JDK types
+ * only.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * <p><b>Failure.</b> A process has one bridge; a second node is not published and a warning says
  * so.
@@ -23,7 +24,7 @@ import javax.management.ObjectName;
  */
 public final class BridgePublication implements AutoCloseable {
 
-    /** The name under which the bridge is found. */
+    /** The object name of the MBean. */
     public static final String NAME = "io.mpreg:type=Bridge";
 
     /** The operation that opens a session. */
@@ -54,7 +55,7 @@ public final class BridgePublication implements AutoCloseable {
         return publication;
     }
 
-    /** Whether applications find the node this way. */
+    /** Returns whether this publication has registered the MBean and is still open. */
     public boolean isPublished() {
         return published.get();
     }
@@ -68,7 +69,7 @@ public final class BridgePublication implements AutoCloseable {
         try {
             server().unregisterMBean(name());
         } catch (InstanceNotFoundException e) {
-            LOG.log(System.Logger.Level.DEBUG, "somebody else has withdrawn the bridge", e);
+            LOG.log(System.Logger.Level.DEBUG, "the bridge was already unregistered", e);
         } catch (JMException e) {
             throw new IllegalStateException("the bridge could not be withdrawn", e);
         }
@@ -86,7 +87,7 @@ public final class BridgePublication implements AutoCloseable {
         }
     }
 
-    /** The types of the operation, for those who call it. */
+    /** Returns the parameter types of the operation. */
     static String[] signature() {
         return new String[] {String.class.getName(), Consumer.class.getName()};
     }

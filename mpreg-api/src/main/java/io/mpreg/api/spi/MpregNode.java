@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * A running node, as the clients in its process see it.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
@@ -18,22 +18,22 @@ public interface MpregNode {
     NodeInfo info();
 
     /**
-     * A client that calls the node directly.
+     * Creates a client that calls the node directly.
      *
      * @param application the name of the application, for the monitor
-     * @param codec how this application's values are converted, in its own class loader
+     * @param codec the codec for the application's values, in its own class loader
      */
     MpregClient client(String application, ValueCodec codec);
 
     /**
-     * A client that calls the node directly, and whose listeners and functions see the surroundings
-     * of the application: its class loader, naming and security.
+     * Creates a client that calls the node directly. Its listeners and functions run with the
+     * application's class loader, naming and security context.
      *
      * @param application the name of the application, for the monitor
-     * @param codec how this application's values are converted, in its own class loader
-     * @param context runs what it is given at once, on the thread that gives it, in the
-     *     application's context; such as {@code ContextService.currentContextExecutor()} makes it.
-     *     The threads are the node's: it grows their number when listeners and functions block
+     * @param codec the codec for the application's values, in its own class loader
+     * @param context runs a task on the calling thread in the application's context, like {@code
+     *     ContextService.currentContextExecutor()}. The threads belong to the node, which adds more
+     *     when listeners and functions block
      */
     MpregClient client(String application, ValueCodec codec, Executor context);
 
@@ -42,17 +42,17 @@ public interface MpregNode {
      * UTF-8, one JSON object each.
      *
      * @param application the name of the application, for the monitor
-     * @param inbound takes the frames that the node sends; an empty array means that the node has
-     *     closed the session
-     * @return takes the frames for the node; an empty array closes the session
+     * @param inbound receives the node's frames; an empty array means that the node has closed the
+     *     session
+     * @return the receiver of frames for the node; an empty array closes the session
      */
     Consumer<byte[]> connect(String application, Consumer<byte[]> inbound);
 
     /**
-     * Tells that an application has gone. It has taken back what it had registered, and the node
-     * lets go of what may still lead to its classes, so that they can be unloaded.
+     * Notifies the node that an application has stopped and closed its registrations. The node
+     * drops its remaining references to the application's classes, so that they can be unloaded.
      *
-     * @param application the name with which it had its client
+     * @param application the name that its client was created with
      */
     default void left(String application) {}
 }

@@ -10,12 +10,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node in this process is found by applications that share this class with it.
+ * The registry in which applications find a node that shares their API classes.
  *
  * <p>The one place in MPREG with static state: there is at most one node per class loader of this
  * class.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
@@ -28,24 +28,24 @@ public final class NodeRegistry {
 
     private NodeRegistry() {}
 
-    /** Makes a node known; an earlier one is replaced. */
+    /** Registers a node, replacing any earlier one. */
     public static void publish(MpregNode node) {
         set(node);
     }
 
-    /** Makes a node unknown again, if it is the one that is known. */
+    /** Removes a node if it is the registered one. */
     public static void withdraw(MpregNode node) {
         if (current == node) {
             set(null);
         }
     }
 
-    /** The node in this process, if one is known. */
+    /** Returns the registered node, if there is one. */
     public static Optional<MpregNode> current() {
         return Optional.ofNullable(current);
     }
 
-    /** Waits for a node to become known. */
+    /** Waits for a node; returns empty if none is registered in time. */
     public static Optional<MpregNode> await(Duration limit) throws InterruptedException {
         long left = Millis.bounded(limit).toNanos();
         LOCK.lock();
@@ -60,9 +60,9 @@ public final class NodeRegistry {
     }
 
     /**
-     * Tells from now on when the known node changes, on the thread that changes it.
+     * Runs an action whenever the registered node changes, on the thread that changes it.
      *
-     * @return ends the telling; an application must end it before it stops
+     * @return a handle that ends the notifications; an application must close it before it stops
      */
     public static AutoCloseable onChange(Runnable action) {
         Observer observer = new Observer(action);
@@ -81,7 +81,7 @@ public final class NodeRegistry {
         OBSERVERS.forEach(observer -> observer.action().run());
     }
 
-    /** One who wants to be told; compared by identity. */
+    /** A wrapper that makes each observer distinct by identity. */
     private static final class Observer {
         private final Runnable action;
 

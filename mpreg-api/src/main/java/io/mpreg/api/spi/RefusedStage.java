@@ -5,28 +5,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * The outcome of something that was refused at once. Under overload there are more of these than of
- * what is taken, so to look at one costs as little as to make one: what is made of it by {@link
- * #whenComplete} is itself, not a stage with one more exception. It may be the outcome of many, so
- * nobody can make another of it.
+ * The failed stage of a request that was refused at once. Refusals dominate under overload, so
+ * {@link #whenComplete} returns this stage and allocates no further stage or exception. Many
+ * requests may share an instance, so its outcome cannot be replaced.
  *
  * <pre>{@code
  * return room.isLeft() ? store(message) : new RefusedStage<>(MpregLimitException.refusal(why, limit, ms));
  * }</pre>
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
- * @param <T> what there would have been
+ * @param <T> the result type of the request
+ * @since 0.1
  */
 public final class RefusedStage<T> extends CompletableFuture<T> {
 
-    private static final String FINAL = "the outcome of what was refused cannot be replaced";
+    private static final String FINAL = "the outcome of a refused request cannot be replaced";
 
     private final MpregException refusal;
 
     /**
-     * @param refusal why; best without a trace, as of {@code MpregLimitException.refusal}, if there
-     *     may be many
+     * Creates a failed stage.
+     *
+     * @param refusal the failure; if it is frequent, preferably one without a stack trace from
+     *     {@code MpregLimitException.refusal}
      */
     public RefusedStage(MpregException refusal) {
         this.refusal = refusal;
@@ -39,14 +41,14 @@ public final class RefusedStage<T> extends CompletableFuture<T> {
         try {
             action.accept(null, refusal);
         } catch (RuntimeException e) {
-            // A stage that failed before stays as it was, whatever its observers do.
+            // A failed stage keeps its failure even if an observer throws.
             System.getLogger(RefusedStage.class.getName())
                     .log(System.Logger.Level.DEBUG, "an observer of a refusal failed", e);
         }
         return this;
     }
 
-    /** Why it was refused. */
+    /** Returns the failure. */
     public MpregException refusal() {
         return refusal;
     }

@@ -1,4 +1,7 @@
-/** What a node implements, and where clients find it. For integrators; not for applications. */
+/**
+ * The interface of a node, and the registry and bridge in which clients find it. Used by the node
+ * and by integrators, not by applications. Start at {@link io.mpreg.api.spi.MpregNode}.
+ */
 @NullMarked
 package io.mpreg.api.spi;
 

@@ -406,7 +406,7 @@ class CacheAnnotationTest {
                 WrongKey.class, "{order.customer.name}: " + Customer.class.getName() + " has no");
         assertRefused(UnknownParameter.class, "it has no parameter 'nobody'");
         assertRefused(WrongTime.class, "ttl 'soon' should be a duration such as 30s or 10m");
-        assertRefused(Nothing.class, "it returns nothing that could be kept");
+        assertRefused(Nothing.class, "it returns nothing that could be cached");
         assertRefused(NoKey.class, "it has no parameters that could be the key");
         assertRefused(Hidden.class, "it is static or private");
         assertRefused(Open.class, "'{x' has a { without its }");

@@ -135,7 +135,8 @@ class DefinitionTest {
     @Test
     void aTypeVariable() {
         assertThatThrownBy(() -> Container.of(Inherits.class).close())
-                .hasMessageContaining("what the type variable T of parameter 'payload' stands for")
+                .hasMessageContaining(
+                        "the type variable T of parameter 'payload' cannot be resolved")
                 .hasMessageContaining("override the method with a real type");
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeRegistryTest {
 
-    /** A node of which a name and a session are known. */
+    /** A fake node with a name and an echoing session. */
     record Named(String name, List<String> told) implements MpregNode {
 
         static Named of(String name) {

@@ -1,4 +1,4 @@
-/** Tests of where nodes are found. */
+/** Tests of the registry and the bridge. */
 @NullMarked
 package io.mpreg.api.spi;
 

@@ -17,7 +17,7 @@ import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** What Maven built, and the applications that the suite makes to go with it. */
+/** The archives that Maven built, and the test applications deployed with them. */
 final class Artefacts {
 
     private static final String BEANS =
@@ -30,34 +30,34 @@ final class Artefacts {
 
     private Artefacts() {}
 
-    /** The EAR as it was built. */
+    /** Returns the EAR as it was built. */
     static EnterpriseArchive ear() {
         return ShrinkWrap.createFromZipFile(EnterpriseArchive.class, built("mpreg.test.ear"));
     }
 
-    /** The sample application as it was built. */
+    /** Returns the sample application as it was built. */
     static WebArchive sample() {
         return ShrinkWrap.createFromZipFile(WebArchive.class, built("mpreg.test.sample"));
     }
 
-    /** An application that uses the API classes of the server. */
+    /** Creates an application that uses the API classes of the server. */
     static WebArchive shared(String name) {
         return probe(name)
                 .addAsWebInfResource(
                         new StringAsset(WITH_MODULE), "jboss-deployment-structure.xml");
     }
 
-    /** An application that brings its own copy of the API. */
+    /** Creates an application that brings its own copy of the API. */
     static WebArchive bundled(String name) {
         return probe(name).addAsLibrary(built("mpreg.test.api"), "mpreg-api.jar");
     }
 
-    /** An application that reaches its node over WebSocket. */
+    /** Creates an application that reaches its node over WebSocket. */
     static WebArchive remote(String name) {
         return remote(name, Map.of("mpreg.client.url", Node.webSocket()));
     }
 
-    /** An application that reaches its node over WebSocket as a user. */
+    /** Creates an application that reaches its node over WebSocket as a user. */
     static WebArchive remote(String name, String user, Path passwordFile) {
         return remote(
                 name,
@@ -67,7 +67,7 @@ final class Artefacts {
                         "mpreg.client.password-file", passwordFile.toString()));
     }
 
-    /** An application that reaches its node as its configuration says. */
+    /** Creates an application with the given client configuration. */
     static WebArchive remote(String name, Map<String, String> configuration) {
         return bundled(name)
                 .addAsResource(
@@ -78,7 +78,7 @@ final class Artefacts {
                         "META-INF/microprofile-config.properties");
     }
 
-    /** A user's EAR: MPREG's modules and libraries beside the user's own application. */
+    /** Creates a user's EAR: MPREG's modules and libraries beside the user's own application. */
     static EnterpriseArchive ownEar() {
         EnterpriseArchive built = ear();
         EnterpriseArchive own = ShrinkWrap.create(EnterpriseArchive.class, "own.ear");
@@ -101,12 +101,12 @@ final class Artefacts {
         return own;
     }
 
-    /** The EAR with configuration of its own. */
+    /** Returns the EAR with additional configuration. */
     static EnterpriseArchive configured(String properties) {
         return configured(ear(), properties);
     }
 
-    /** The same under another name, for a class that has several. */
+    /** Returns a configured EAR under another name, for a test class that deploys several. */
     static EnterpriseArchive configured(String name, String properties) {
         return configured(
                 ShrinkWrap.create(ZipImporter.class, name)

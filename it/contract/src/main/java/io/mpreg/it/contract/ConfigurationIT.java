@@ -33,7 +33,7 @@ public class ConfigurationIT {
         try {
             deployer.deploy("misconfigured");
         } catch (Exception refused) {
-            // Both servers refuse the deployment; how they say so differs. The log decides.
+            // Each server reports the refusal differently, so the test checks the log.
         }
         Path log = Path.of(System.getProperty("mpreg.test.log"));
         await().atMost(Duration.ofSeconds(60))

@@ -13,7 +13,7 @@ import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the protocol promises of handshakes, frames and limits, and a walk through all systems. */
+/** The protocol's rules for handshakes, frames and limits, and one pass through all systems. */
 @ExtendWith(ArquillianExtension.class)
 public class ConformanceIT {
 

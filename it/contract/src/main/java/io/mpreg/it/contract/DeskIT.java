@@ -21,7 +21,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The sample application shows the right numbers: those of a count that shares no code with it. */
+/** The numbers of the sample application match an independent count. */
 @ExtendWith(ArquillianExtension.class)
 public class DeskIT {
 
@@ -110,7 +110,7 @@ public class DeskIT {
         return ((Number) feature.get("mag")).doubleValue();
     }
 
-    /** Network and magnitude of every event, read from the data inside the application. */
+    /** Reads network and magnitude of every event from the application's data. */
     private static List<Map<?, ?>> features() throws Exception {
         try (ZipFile war = new ZipFile(System.getProperty("mpreg.test.sample"));
                 InputStream in =

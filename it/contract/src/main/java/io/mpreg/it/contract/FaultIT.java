@@ -34,9 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * What a Java client does when its connection is cut, slow or dead, and its node goes and comes.
- */
+/** The Java client on a cut, slow or dead connection, and across a restart of its node. */
 @ExtendWith(ArquillianExtension.class)
 public class FaultIT {
 
@@ -189,7 +187,7 @@ public class FaultIT {
             client.queues().send(queue, QueueMessage.of(number).dedupeId("n" + number));
             return true;
         } catch (MpregUnavailableException e) {
-            return false; // it may have been carried out: so once more, under the same id
+            return false; // it may have taken effect, so retry with the same id
         }
     }
 
@@ -201,7 +199,7 @@ public class FaultIT {
             registered.assertWorks(other);
             proxy.silent(true);
             await().atMost(LIMIT).until(() -> client.state() == ConnectionState.CONNECTING);
-            // The node gives up its end as well, and what hung on it.
+            // The node also closes its end and removes the session's registrations.
             await().atMost(LIMIT)
                     .until(() -> other.topics().publish("silent.topic", 1).matched() == 0);
             proxy.silent(false);

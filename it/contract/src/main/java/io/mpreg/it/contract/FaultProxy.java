@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands between a client and the server under test, and treats their connections badly. */
+/** A TCP proxy that injects faults between a client and the server under test. */
 final class FaultProxy implements AutoCloseable {
 
     private static final int BUFFER = 8192;
@@ -40,33 +40,33 @@ final class FaultProxy implements AutoCloseable {
         return "ws://127.0.0.1:" + door.getLocalPort() + "/mpreg/ws";
     }
 
-    /** How many connections were made through it. */
+    /** Returns the number of connections so far. */
     int made() {
         return made.get();
     }
 
-    /** Passes on so many bytes at a time, with a pause after each. */
+    /** Forwards in chunks of the given size, with a pause after each. */
     void slow(int bytes, long pause) {
         chunk = bytes;
         pauseMs = pause;
     }
 
-    /** Whether nothing gets through any more, not even the news that an end has gone. */
+    /** Starts or stops dropping all traffic, including the close of either end. */
     void silent(boolean now) {
         silent = now;
     }
 
-    /** Whether new connections are cut at once. */
+    /** Starts or stops closing new connections at once. */
     void refusing(boolean now) {
         refusing = now;
     }
 
-    /** Cuts every connection, wherever it is. */
+    /** Cuts every connection now. */
     void cut() {
         ways.forEach(Way::cut);
     }
 
-    /** Cuts every connection once so many more bytes have come from the server: within a frame. */
+    /** Cuts every connection after that many more bytes from the server, usually within a frame. */
     void cutAfter(int bytes) {
         ways.forEach(way -> way.allowance.set(bytes));
     }
@@ -89,7 +89,7 @@ final class FaultProxy implements AutoCloseable {
                 made.incrementAndGet();
                 new Way(client, server).begin();
             } catch (IOException e) {
-                continue; // the door is shut, or one connection failed: the client tries again
+                continue; // the proxy is closed, or one connection failed and the client retries
             }
         }
     }
@@ -170,7 +170,7 @@ final class FaultProxy implements AutoCloseable {
             try {
                 socket.close();
             } catch (IOException e) {
-                return; // it was gone already
+                return; // already closed
             }
         }
     }

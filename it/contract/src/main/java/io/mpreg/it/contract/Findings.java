@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/** Says whether what a scenario saw is right. */
+/** The expected observations of a scenario. */
 final class Findings {
 
     private Findings() {}

@@ -33,10 +33,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * The ways in which the container learns who connects, all of them at the same server: by name and
- * password over TLS, by a client's certificate, by a token.
- */
+/** Authentication by password over TLS, by client certificate and by token, all on one server. */
 @ExtendWith(ArquillianExtension.class)
 public class HandshakeIT {
 
@@ -145,16 +142,17 @@ public class HandshakeIT {
     void byCertificate() throws Exception {
         assertIsAnn(Map.of(), TestKeys.showing("ann"));
         assertComesIn(options().tls(TestKeys.showing("ann")));
-        // The authority knows mallory, the server's users do not.
+        // Mallory has a valid certificate but is not a user of the server.
         assertRefused(Map.of(), TestKeys.showing("mallory"));
         assertIsRefused(options().tls(TestKeys.showing("mallory")));
-        // Who is not known by a certificate may be by another way.
+        // A client whose certificate maps to no user may still use a password.
         assertIsAnn(Map.of("Authorization", NAME_AND_PASSWORD), TestKeys.showing("mallory"));
     }
 
     @Test
     void aCertificateThatTheAuthorityHasNotIssuedIsWorthNothing() throws Exception {
-        // The JDK does not even show it where the server names whom it trusts; else TLS fails.
+        // The JDK withholds the certificate if the server lists its trusted authorities; otherwise
+        // TLS fails.
         assertThatThrownBy(() -> Protocol.connect(TestKeys.showing(TestKeys.FORGED), "", Map.of()))
                 .hasCauseInstanceOf(IOException.class);
         try (RemoteMpregClient client =

@@ -23,7 +23,7 @@ import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Payloads that are longer than a frame may be, in parts. */
+/** Payloads above the frame limit, sent in parts. */
 @ExtendWith(ArquillianExtension.class)
 public class LongMessageIT {
 

@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 
-/** The server under test, from outside. */
+/** The addresses of the server under test, and HTTP requests to it. */
 final class Node {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -33,7 +33,7 @@ final class Node {
         return "wss://127.0.0.1:" + Integer.getInteger("mpreg.test.https-port") + "/mpreg/ws";
     }
 
-    /** The body of an answer with status 200. */
+    /** Returns the body of a response, which must have status 200. */
     static String get(String path) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(http() + path)).timeout(LIMIT).build();
@@ -45,7 +45,7 @@ final class Node {
         return response.body();
     }
 
-    /** An answer that is a JSON object. */
+    /** Returns a response parsed as a JSON object. */
     @SuppressWarnings("unchecked")
     static Map<String, Object> json(String path) throws IOException, InterruptedException {
         return (Map<String, Object>)

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 
-/** A client that knows nothing but the protocol. */
+/** A minimal client of the JSON protocol. */
 final class Protocol implements AutoCloseable, WebSocket.Listener {
 
     private static final long PATIENCE_S = 30;
@@ -43,7 +43,9 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /**
-     * @param query what follows the path, with its question mark
+     * Connects with a subprotocol.
+     *
+     * @param query the query string, including its question mark
      * @param headers further headers of the handshake
      */
     static Protocol connect(String subprotocol, String query, Map<String, String> headers) {
@@ -55,7 +57,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
                 });
     }
 
-    /** The same with TLS, trusting and showing what a context has. */
+    /** Connects over TLS with the given context. */
     static Protocol connect(SSLContext tls, String query, Map<String, String> headers) {
         return connect(
                 HttpClient.newBuilder().sslContext(tls).build(),
@@ -66,7 +68,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
                 });
     }
 
-    /** Connects with whatever the handshake is to say. */
+    /** Connects with a customised handshake. */
     static Protocol connect(String query, UnaryOperator<WebSocket.Builder> handshake) {
         return connect(HttpClient.newHttpClient(), Node.webSocket() + query, handshake);
     }
@@ -82,12 +84,12 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
         return protocol;
     }
 
-    /** The subprotocol that the server has chosen; empty for none. */
+    /** Returns the subprotocol that the server has chosen; empty for none. */
     String subprotocol() {
         return socket.getSubprotocol();
     }
 
-    /** The reply to a request that succeeds. */
+    /** Sends a request that must succeed and returns its reply. */
     Map<String, Object> ok(String op, Map<String, ?> fields) throws Exception {
         Map<String, Object> reply = request(op, fields);
         if (!"ok".equals(reply.get("op"))) {
@@ -96,24 +98,24 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
         return reply;
     }
 
-    /** The reply to a request. */
+    /** Sends a request and returns its reply. */
     Map<String, Object> request(String op, Map<String, ?> fields) throws Exception {
         String id = "r" + ids.incrementAndGet();
         CompletableFuture<Map<String, Object>> reply = new CompletableFuture<>();
         open.put(id, reply);
-        // First, so that the node knows whom to answer when the rest is too long.
+        // The id goes first, so that the node can reply even if the frame is too long.
         Map<String, Object> frame = new LinkedHashMap<>(Map.of("op", op, "id", id));
         frame.putAll(fields);
         send(new String(Json.write(frame), StandardCharsets.UTF_8));
         return reply.get(PATIENCE_S, TimeUnit.SECONDS);
     }
 
-    /** Sends a frame as it stands. */
+    /** Sends a raw frame. */
     void send(String frame) {
         socket.sendText(frame, true).join();
     }
 
-    /** The next frame that the server sent without being asked, or in answer to no known id. */
+    /** Waits for the next frame that is not a reply to a known request. */
     Map<String, Object> push() throws InterruptedException {
         Map<String, Object> push = pushes.poll(PATIENCE_S, TimeUnit.SECONDS);
         if (push == null) {
@@ -122,12 +124,12 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
         return push;
     }
 
-    /** The code with which the server closes. */
+    /** Waits for the server's close code. */
     int closeCode() throws Exception {
         return closed.get(PATIENCE_S, TimeUnit.SECONDS);
     }
 
-    /** The reason with which the server closed; known once its code is. */
+    /** Returns the server's close reason, once the code has arrived. */
     String closeReason() {
         return closeReason;
     }
@@ -174,7 +176,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
 
     @Override
     public void close() {
-        // Fails where the server has closed before, which is as good.
+        // This fails harmlessly if the server has closed first.
         socket.sendClose(WebSocket.NORMAL_CLOSURE, "").exceptionally(closedBefore -> socket).join();
     }
 }

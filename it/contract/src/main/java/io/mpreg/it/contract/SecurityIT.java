@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A secured node lets in whom the container knows, or who has a ticket. The server has the users
- * ann, an administrator, and bob, who has no role.
+ * A secured node admits authenticated users and holders of a ticket. The server has two users: ann,
+ * an administrator, and bob, who has no role.
  */
 @ExtendWith(ArquillianExtension.class)
 public class SecurityIT {

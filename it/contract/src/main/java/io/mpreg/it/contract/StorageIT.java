@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A node at the edge to its disk, within the bounds of MicroProfile Fault Tolerance: it waits for a
- * predecessor that has not let go of the data, and is not ready while the disk does not take what
- * is written. Operators change the bounds by the standard keys.
+ * Storage faults handled by MicroProfile Fault Tolerance. A node waits for a predecessor that still
+ * locks the data, and is not ready while writes fail. Operators change the limits with the standard
+ * keys.
  */
 @ExtendWith(ArquillianExtension.class)
 public class StorageIT {
@@ -41,7 +41,7 @@ public class StorageIT {
 
     @Deployment(name = "patient", managed = false, testable = false)
     public static EnterpriseArchive patient() {
-        // The last key makes the breaker of the probe quick to try again.
+        // The last key shortens the delay of the probe's circuit breaker.
         return Artefacts.configured(
                 "mpreg.node.data-dir="
                         + DATA
@@ -123,7 +123,7 @@ public class StorageIT {
             Files.delete(probe);
             Files.createDirectory(probe);
             for (int i = 0; i < 8; i++) {
-                // The first tries fail, those after them are not even made.
+                // The first probes fail; then the open circuit breaker skips them.
                 assertThat(isReady()).isFalse();
             }
             Files.delete(probe);

@@ -23,16 +23,16 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Keys and certificates of one build, made by the JDK's keytool before the servers start: an
- * authority, the server, the users ann and mallory, whom the registries do not know, a certificate
- * of ann's that the authority has not issued, and the issuer of tokens.
+ * The keys and certificates of one build, created by keytool before the servers start. They belong
+ * to an authority, the server, the user ann, the unregistered user mallory and the token issuer.
+ * One more certificate has ann's name but is self-signed.
  */
 final class TestKeys {
 
     static final String PASSWORD = "changeit";
     static final String ISSUER = "https://issuer.example";
 
-    /** A certificate with ann's name that nobody trusts. */
+    /** An untrusted certificate with ann's name. */
     static final String FORGED = "forged";
 
     private static final String ALL = "all";
@@ -43,7 +43,7 @@ final class TestKeys {
 
     private TestKeys() {}
 
-    /** Makes them in a folder, unless they are there. */
+    /** Creates the keys in a folder unless they exist. */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[0]);
         if (Files.exists(folder.resolve("password"))) {
@@ -122,17 +122,19 @@ final class TestKeys {
         return Path.of(System.getProperty("mpreg.test.keys", ""));
     }
 
-    /** A file of the folder; {@code password} has that of all stores. */
+    /**
+     * Returns a file in the key folder. The file {@code password} holds the password of all stores.
+     */
     static Path file(String name) {
         return folder().resolve(name);
     }
 
-    /** Trusts the server, and shows no certificate. */
+    /** Creates a context that trusts the server and has no client certificate. */
     static SSLContext trusting() throws GeneralSecurityException, IOException {
         return context(new KeyManagerFactory[0]);
     }
 
-    /** Trusts the server, and shows somebody's certificate. */
+    /** Creates a context that trusts the server and presents the owner's certificate. */
     static SSLContext showing(String owner) throws GeneralSecurityException, IOException {
         KeyManagerFactory keys =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -151,23 +153,23 @@ final class TestKeys {
         return context;
     }
 
-    /** A token for ann, an administrator, that is valid for an hour. */
+    /** Creates a token for ann, an administrator, that is valid for an hour. */
     static String token() throws GeneralSecurityException, IOException {
         return token(ISSUER, "mpreg", Instant.now().getEpochSecond() + HOUR, TOKENS);
     }
 
-    /** The same, but it has expired. */
+    /** Creates an expired token. */
     static String expired() throws GeneralSecurityException, IOException {
         return token(ISSUER, "mpreg", Instant.now().getEpochSecond() - HOUR, TOKENS);
     }
 
-    /** The same, but another has issued it. */
+    /** Creates a token from another issuer. */
     static String ofAnother() throws GeneralSecurityException, IOException {
         String issuer = "https://elsewhere.example";
         return token(issuer, "mpreg", Instant.now().getEpochSecond() + HOUR, TOKENS);
     }
 
-    /** The same, but for another application. */
+    /** Creates a token for another audience. */
     static String forAnother() throws GeneralSecurityException, IOException {
         return token(ISSUER, "other", Instant.now().getEpochSecond() + HOUR, TOKENS);
     }

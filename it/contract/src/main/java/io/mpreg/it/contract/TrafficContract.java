@@ -24,7 +24,7 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What Java clients exchange over whatever carries their connections. */
+/** Traffic between Java clients, run once for each transport. */
 @ExtendWith(ArquillianExtension.class)
 public abstract class TrafficContract {
 

@@ -33,10 +33,10 @@ final class WireProvider implements AutoCloseable {
                 }
             }
         } catch (InterruptedException | AssertionError e) {
-            // The test is over, or asks for nothing any more.
+            // The test has ended or makes no more calls.
             return;
         } catch (Exception e) {
-            throw new IllegalStateException("a provider broke off", e);
+            throw new IllegalStateException("a provider failed", e);
         }
     }
 

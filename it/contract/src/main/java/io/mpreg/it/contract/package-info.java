@@ -1,4 +1,7 @@
-/** What has to hold on every server, tested from outside against the EAR that Maven built. */
+/**
+ * The contract that the built EAR must meet on every server, tested from outside. The Liberty and
+ * WildFly modules run it. Start at {@link io.mpreg.it.contract.InjectionIT}.
+ */
 @NullMarked
 package io.mpreg.it.contract;
 

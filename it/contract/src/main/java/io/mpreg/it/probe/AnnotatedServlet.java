@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Answers with the calls that the annotated bean got, a line a call. */
+/** Lists the calls that the annotated bean has received, one per line. */
 @WebServlet("/annotated")
 public class AnnotatedServlet extends HttpServlet {
 

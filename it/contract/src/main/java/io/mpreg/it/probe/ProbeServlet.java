@@ -11,7 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Runs the scenario with the injected client and answers with what it saw, as JSON. */
+/** Runs the scenario with the injected client and returns its observations as JSON. */
 @WebServlet("/probe")
 public class ProbeServlet extends HttpServlet {
 

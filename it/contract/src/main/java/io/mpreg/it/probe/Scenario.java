@@ -29,9 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * One way through all four systems, the same whatever leads to the node.
- *
- * <p>It reports what it saw; whether that is right is for the test to say.
+ * One pass through all four systems, identical for every attachment. It reports observations, and
+ * the test checks them.
  */
 public final class Scenario {
 
@@ -41,7 +40,9 @@ public final class Scenario {
     private final String name;
 
     /**
-     * @param name sets this run apart from others on the same node: letters and digits
+     * Creates a scenario.
+     *
+     * @param name letters and digits that distinguish this run from others on the same node
      */
     public Scenario(MpregClient mpreg, String name) {
         this.mpreg = mpreg;
@@ -51,7 +52,7 @@ public final class Scenario {
     /** A value of an application's own class. */
     public record Order(String id, double price, List<String> lines) {}
 
-    /** Runs, and returns what it saw by name. */
+    /** Runs the scenario and returns its observations by name. */
     public Map<String, Object> run() throws Exception {
         Map<String, Object> seen = new LinkedHashMap<>();
         seen.put("attachment", mpreg.attachment().name());
@@ -205,7 +206,7 @@ public final class Scenario {
         cache.clear();
     }
 
-    /** Copies of a source are each node's own. */
+    /** Returns the code with which a region that is not replicated refuses warming from peers. */
     private static String fetched(CacheClient cache) {
         return cache.warmFromPeers()
                 .handle(

@@ -1,5 +1,6 @@
 /**
- * Applications of a user's kind, deployed by the contract suite to use MPREG from inside a server.
+ * Test applications that use MPREG from inside a server. The contract suite deploys them. Start at
+ * {@link io.mpreg.it.probe.Scenario}.
  */
 @NullMarked
 package io.mpreg.it.probe;

@@ -1,4 +1,4 @@
 package io.mpreg.sample.desk;
 
-/** An airport: its code, its name and where it lies, in degrees. */
+/** An airport with its code, name and position in degrees. */
 public record Airport(String iata, String name, double latitude, double longitude) {}

@@ -32,18 +32,16 @@ public class AirportIndex {
         }
     }
 
-    /** How many airports there are. */
     public int size() {
         return airports.size();
     }
 
-    /** All airports. */
     List<Airport> all() {
         return airports;
     }
 
     /**
-     * All airports that can be the nearest one to some place in a cell of one degree.
+     * Returns all airports that can be the nearest one to some place in a cell of one degree.
      *
      * <p>A place in the cell is at most {@code r} away from the cell's centre. So the nearest
      * airport to it is at most {@code 2r} farther from the centre than the one nearest to the
@@ -60,7 +58,7 @@ public class AirportIndex {
                 .collect(Collectors.toList());
     }
 
-    /** The nearest of some airports. */
+    /** Returns the nearest of some airports. */
     static NearestAirport nearest(List<Airport> among, double latitude, double longitude) {
         Airport best =
                 among.stream()
@@ -82,7 +80,7 @@ public class AirportIndex {
                 Double.parseDouble(fields.get(6)));
     }
 
-    /** The fields of a CSV line; a field in quotes may hold commas. */
+    /** Returns the fields of a CSV line; a field in quotes may hold commas. */
     private static List<String> fields(String line) {
         List<String> fields = new ArrayList<>();
         StringBuilder field = new StringBuilder();

@@ -42,12 +42,12 @@ public class Broadcast {
         return published.get();
     }
 
-    /** How many earthquakes the feed has; 0 until it was read. */
+    /** Returns the number of earthquakes in the feed; 0 until it is read. */
     int total() {
         return total;
     }
 
-    /** Why the broadcast ended early; empty if it did not. */
+    /** Returns the error that ended the broadcast early, or an empty string. */
     String failure() {
         return failure;
     }

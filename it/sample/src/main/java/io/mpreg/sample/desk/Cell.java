@@ -8,7 +8,7 @@ package io.mpreg.sample.desk;
  */
 public record Cell(int south, int west) {
 
-    /** The cell that a place lies in. */
+    /** Returns the cell that a place lies in. */
     public static Cell of(double latitude, double longitude) {
         return new Cell((int) Math.floor(latitude), (int) Math.floor(longitude));
     }
@@ -21,7 +21,7 @@ public record Cell(int south, int west) {
         return west + 0.5;
     }
 
-    /** The distance from the centre to the farthest corner, in kilometres. */
+    /** Returns the distance from the centre to the farthest corner, in kilometres. */
     double radiusKm() {
         double lat = centreLatitude();
         double lon = centreLongitude();
@@ -30,7 +30,7 @@ public record Cell(int south, int west) {
                 Earth.distanceKm(lat, lon, south + 1, west));
     }
 
-    /** The key of this cell in a cache. */
+    /** Returns the key of this cell in a cache. */
     String key() {
         return "cell." + south + "." + west;
     }

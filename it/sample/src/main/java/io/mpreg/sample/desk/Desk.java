@@ -20,7 +20,7 @@ import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * The desk itself: hears of an earthquake, finds out about it, and raises the alarm.
+ * The earthquake desk: receives each earthquake, enriches it, and raises an alert for a strong one.
  *
  * <p>It uses all four systems: a subscription to {@code quake.#}, a graph of three functions, a
  * durable queue for alerts, and a cache behind one of the functions.
@@ -100,7 +100,7 @@ public class Desk {
         ledger.enter(enriched, correlationId);
     }
 
-    /** Airport and energy do not depend on each other; the severity depends on both. */
+    /** Builds the graph: airport and energy run in parallel, and severity depends on both. */
     static RpcRequest question(Quake quake) {
         return RpcRequest.of(
                 Command.of("airport", "geo.nearest-airport", quake.latitude(), quake.longitude())

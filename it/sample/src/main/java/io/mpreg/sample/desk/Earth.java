@@ -8,7 +8,7 @@ final class Earth {
 
     private Earth() {}
 
-    /** The great-circle distance by the haversine formula, in kilometres. */
+    /** Returns the great-circle distance by the haversine formula, in kilometres. */
     static double distanceKm(double lat1, double lon1, double lat2, double lon2) {
         double dLat = Math.toRadians(lat2 - lat1);
         double dLon = Math.toRadians(lon2 - lon1);

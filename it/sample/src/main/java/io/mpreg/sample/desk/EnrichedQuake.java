@@ -1,5 +1,5 @@
 package io.mpreg.sample.desk;
 
-/** An earthquake with what the desk found out about it. */
+/** An earthquake with its nearest airport, energy and severity. */
 public record EnrichedQuake(
         Quake quake, NearestAirport airport, double energyJoules, Severity severity) {}

@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What the desk knows so far.
+ * The earthquakes and alerts processed so far.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 @ApplicationScoped
 public class Ledger {
@@ -22,7 +22,7 @@ public class Ledger {
     private final Set<String> alertsSent = ConcurrentHashMap.newKeySet();
     private final Set<String> alertsAcknowledged = ConcurrentHashMap.newKeySet();
 
-    /** An earthquake, and the id that ties together all that was done with it. */
+    /** An earthquake and the id of its timeline. */
     record Entry(EnrichedQuake enriched, String correlationId) {}
 
     void enter(EnrichedQuake enriched, String correlationId) {
@@ -57,7 +57,7 @@ public class Ledger {
         return count(entry -> MagnitudeClass.of(entry.enriched().quake().magnitude()).label());
     }
 
-    /** The strongest earthquakes, the latest first among equals. */
+    /** Returns the strongest earthquakes, the latest first among equals. */
     List<Entry> strongest(int limit) {
         Comparator<Entry> byMagnitude =
                 Comparator.comparingDouble(entry -> entry.enriched().quake().magnitude());

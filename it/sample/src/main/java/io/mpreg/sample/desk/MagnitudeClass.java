@@ -25,7 +25,7 @@ public enum MagnitudeClass {
         this.below = below;
     }
 
-    /** The class of a magnitude. */
+    /** Returns the class of a magnitude. */
     public static MagnitudeClass of(double magnitude) {
         for (MagnitudeClass candidate : values()) {
             if (magnitude < candidate.below) {
@@ -35,7 +35,7 @@ public enum MagnitudeClass {
         return GREAT;
     }
 
-    /** The name as it stands in topics and reports. */
+    /** Returns the name used in topics and reports. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

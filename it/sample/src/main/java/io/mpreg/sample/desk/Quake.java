@@ -1,13 +1,13 @@
 package io.mpreg.sample.desk;
 
 /**
- * An earthquake as the network that located it reported it.
+ * An earthquake as reported by a seismic network.
  *
  * @param id the network's id of the event
  * @param network the network, such as {@code ci} for Southern California
  * @param magnitude the magnitude
- * @param place where, in words
- * @param time when, in milliseconds since 1970
+ * @param place a description of the location
+ * @param time milliseconds since 1970
  * @param latitude degrees, north positive
  * @param longitude degrees, east positive
  * @param depthKm depth below the surface, in kilometres
@@ -22,7 +22,7 @@ public record Quake(
         double longitude,
         double depthKm) {
 
-    /** The topic on which this earthquake is published. */
+    /** Returns the topic on which this earthquake is published. */
     public String topic() {
         return "quake." + network + "." + MagnitudeClass.of(magnitude).label();
     }

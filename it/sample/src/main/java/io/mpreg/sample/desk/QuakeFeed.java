@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class QuakeFeed {
 
-    /** All earthquakes of the feed, the latest first. */
+    /** Returns all earthquakes of the feed, the latest first. */
     public List<Quake> quakes() {
         try (InputStream in = QuakeFeed.class.getResourceAsStream("/desk/earthquakes.json");
                 JsonReader reader = Json.createReader(in)) {

@@ -7,20 +7,20 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** The functions that find out about earthquakes. */
+/** The functions that enrich earthquakes. */
 @ApplicationScoped
 public class QuakeFunctions {
 
     /** The region of the cache that keeps airport look-ups. */
     static final String REGION = "airports";
 
-    /** Everything that was read from the list of airports. */
+    /** The tag of all entries derived from the list of airports. */
     static final String TAG = "faa";
 
     @Inject MpregClient mpreg;
     @Inject AirportIndex airports;
 
-    /** The airport nearest to a place; what can be nearest in its cell comes from the cache. */
+    /** Returns the airport nearest to a place. The candidates for its cell are cached. */
     NearestAirport nearestAirport(double latitude, double longitude) {
         Cell cell = Cell.of(latitude, longitude);
         CacheClient cells = mpreg.cache(REGION);
@@ -33,7 +33,7 @@ public class QuakeFunctions {
         return AirportIndex.nearest(among.airports(), latitude, longitude);
     }
 
-    /** The energy of a magnitude, in joules, after Gutenberg and Richter. */
+    /** Returns the energy of a magnitude, in joules, after Gutenberg and Richter. */
     double energy(double magnitude) {
         return Math.pow(10, 4.8 + 1.5 * magnitude);
     }

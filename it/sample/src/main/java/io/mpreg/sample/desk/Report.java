@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes up what the desk knows. */
+/** Builds the desk's summary. */
 @ApplicationScoped
 public class Report {
 
@@ -19,7 +19,7 @@ public class Report {
     @Inject Ledger ledger;
     @Inject Broadcast broadcast;
 
-    /** The state of things now. */
+    /** Returns the current summary. */
     public Summary summary() {
         List<Ledger.Entry> strongest = ledger.strongest(STRONGEST);
         CacheStats cache = mpreg.cache(QuakeFunctions.REGION).stats();

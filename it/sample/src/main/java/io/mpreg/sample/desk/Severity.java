@@ -1,6 +1,6 @@
 package io.mpreg.sample.desk;
 
-/** How much an earthquake matters to people nearby, from what it released and how far it is. */
+/** The impact of an earthquake on people nearby, estimated from its energy and distance. */
 public enum Severity {
     NEGLIGIBLE,
     LOW,
@@ -9,7 +9,7 @@ public enum Severity {
     EXTREME;
 
     /**
-     * The severity of an energy released at a distance.
+     * Returns the severity of an energy released at a distance.
      *
      * @param joules the energy
      * @param depthKm depth below the surface

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything the desk shows.
+ * The data of the desk's page.
  *
  * @param state {@code STARTING}, {@code RUNNING}, {@code COMPLETE} or {@code FAILED}
- * @param failure why it failed; empty otherwise
+ * @param failure the error if it failed; empty otherwise
  * @param node the node that the desk talks to
- * @param attachment the way it does
- * @param total how many earthquakes the feed has
- * @param events how many were published, heard and enriched
+ * @param attachment the kind of attachment to the node
+ * @param total the number of earthquakes in the feed
+ * @param events the number published, received and enriched
  * @param byNetwork their number by network
  * @param byClass their number by magnitude class
  * @param strongest the ten strongest
- * @param alerts what became of the alerts
- * @param cache how the cache of airport look-ups did
- * @param timeline everything that was done with the strongest one, in order
+ * @param alerts the counts of alerts
+ * @param cache the statistics of the airport cache
+ * @param timeline the events of the strongest earthquake, in order
  */
 public record Summary(
         String state,
@@ -46,7 +46,7 @@ public record Summary(
             String severity,
             String correlationId) {}
 
-    /** How many alerts were sent, and how many of them were acknowledged. */
+    /** The numbers of alerts sent and acknowledged. */
     public record Alerts(int sent, int acknowledged) {}
 
     /** The counts of the cache of airport look-ups. */

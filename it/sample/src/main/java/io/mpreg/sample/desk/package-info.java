@@ -1,8 +1,7 @@
 /**
- * The earthquake desk: a week of real earthquakes, published, enriched, alerted on and counted.
- *
- * <p>An application of a user's kind. {@link io.mpreg.sample.desk.Desk} is the place to start
- * reading.
+ * The earthquake desk: a sample application that publishes, enriches and counts a week of real
+ * earthquakes and raises alerts. New users read it, and the contract suite deploys it. Start at
+ * {@link io.mpreg.sample.desk.Desk}.
  */
 @NullMarked
 package io.mpreg.sample.desk;

@@ -65,7 +65,7 @@ public final class CacheCalls {
         private static final long serialVersionUID = 1L;
 
         UncachedNull() {
-            super("null is not kept", null, false, false);
+            super("null is not cached", null, false, false);
         }
     }
 
@@ -154,7 +154,7 @@ public final class CacheCalls {
     private static void logNotCached(CachedMethod cached, String key, Exception e) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "the result for key ''{0}'' is not kept in region ''{1}'': {2}",
+                "the result for key ''{0}'' is not cached in region ''{1}'': {2}",
                 key,
                 cached.region(),
                 String.join(" ", e.toString().lines().toList()));

@@ -60,7 +60,7 @@ public final class CacheMethods {
             problems.add(
                     annotation,
                     method,
-                    "it is static or private, so that nobody calls it through the container; make"
+                    "it is static or private, so the container cannot intercept it; make"
                             + " it a public method of the bean");
             return;
         }

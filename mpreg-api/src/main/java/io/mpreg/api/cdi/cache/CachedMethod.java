@@ -48,7 +48,7 @@ record CachedMethod(
     static CachedMethod of(Method method, MpregCached annotation) {
         Class<?> returned = method.getReturnType();
         if (returned == void.class || returned == Void.class) {
-            throw new IllegalArgumentException("it returns nothing that could be kept");
+            throw new IllegalArgumentException("it returns nothing that could be cached");
         }
         boolean async = returned == CompletionStage.class || returned == CompletableFuture.class;
         Type inner =
@@ -77,7 +77,10 @@ record CachedMethod(
             return DurationText.of(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "ttl '" + text + "' should be a duration such as 30s or 10m, or 0 for ever", e);
+                    "ttl '"
+                            + text
+                            + "' should be a duration such as 30s or 10m, or 0 for no expiry",
+                    e);
         }
     }
 

@@ -115,7 +115,7 @@ public final class Configuration implements Function<String, Optional<String>> {
         Set<String> missing = new LinkedHashSet<>();
         collectMissing(String.valueOf(setting.written()), missing, MAX_DEPTH);
         if (missing.isEmpty()) {
-            return "it is no complete expression, or expressions are switched off";
+            return "the expression is incomplete, or expressions are switched off";
         }
         String first = missing.iterator().next();
         return String.join(", ", missing)

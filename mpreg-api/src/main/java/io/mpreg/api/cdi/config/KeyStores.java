@@ -132,7 +132,7 @@ final class KeyStores {
                             : "it cannot be read: " + e.getMessage(),
                     e);
         } catch (GeneralSecurityException e) {
-            throw unusable(key, file, "it is no PKCS12 or JKS key store", e);
+            throw unusable(key, file, "it is not a PKCS12 or JKS key store", e);
         }
     }
 
@@ -152,7 +152,7 @@ final class KeyStores {
     }
 
     private static String advice(String passwordKey) {
-        return "name a file that holds it in " + passwordKey;
+        return "set the path of a password file in " + passwordKey;
     }
 
     private static MpregException unusable(

@@ -61,7 +61,7 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
             problems.add(
                     annotation,
                     method,
-                    "the names of its parameters are not in the class file, so nobody could pass"
+                    "the names of its parameters are not in the class file, so callers cannot pass"
                             + " them by name; compile with -parameters, or take one Map");
         }
         return problems.texts().size() > before
@@ -137,11 +137,11 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
             problems.add(
                     annotation,
                     method,
-                    "what the type variable "
+                    "the type variable "
                             + type
                             + " of parameter '"
                             + parameter.getName()
-                            + "' stands for is not known; override the method with a real type");
+                            + "' cannot be resolved; override the method with a real type");
         } else if (SPECIAL.contains(erased(type))) {
             problems.add(
                     annotation,

@@ -127,7 +127,7 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
         LOG.log(
                 System.Logger.Level.WARNING,
                 DefinitionErrors.name(signature.method())
-                        + " refuses message "
+                        + " rejects message "
                         + delivery.messageId()
                         + " of queue '"
                         + delivery.queue()
@@ -143,7 +143,7 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
                 failure -> {
                     LOG.log(
                             System.Logger.Level.DEBUG,
-                            "a delivery was not settled and will come again",
+                            "a delivery was not settled and will be redelivered",
                             failure);
                     return false;
                 });

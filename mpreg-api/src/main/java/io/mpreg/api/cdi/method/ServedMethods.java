@@ -127,7 +127,7 @@ public final class ServedMethods {
             if (function.topics().length == 0) {
                 throw MpregRequestException.field(
                         "publishTo",
-                        "only what topics have called is published; give topics as well");
+                        "only results of topic-triggered calls are published; give topics as well");
             }
         }
     }

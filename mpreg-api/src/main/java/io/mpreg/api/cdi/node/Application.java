@@ -77,7 +77,7 @@ public record Application(
         try {
             return Optional.ofNullable(InitialContext.<String>doLookup(name));
         } catch (NamingException | RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0} is not there: {1}", name, e.toString());
+            LOG.log(System.Logger.Level.DEBUG, "{0} is not bound: {1}", name, e.toString());
             return Optional.empty();
         }
     }

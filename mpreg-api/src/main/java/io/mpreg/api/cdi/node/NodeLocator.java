@@ -104,7 +104,7 @@ final class NodeLocator implements AutoCloseable {
         return ApplicationSettings.URL
                 + " is not set, no node shares the API classes of "
                 + ours()
-                + ", and no node shows itself as "
+                + ", and no node is published as "
                 + BridgePublication.NAME
                 + " in this JVM";
     }

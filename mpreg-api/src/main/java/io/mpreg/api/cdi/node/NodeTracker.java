@@ -170,7 +170,7 @@ public final class NodeTracker implements AutoCloseable {
             application().threads().callbacks().execute(task);
             return true;
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the application gives no thread", e);
+            LOG.log(System.Logger.Level.DEBUG, "the application's executor refused a task", e);
             return false;
         }
     }
@@ -265,7 +265,7 @@ public final class NodeTracker implements AutoCloseable {
                         + patience
                         + ": "
                         + NodeLocator.describeSearch()
-                        + ". Deploy mpreg.ear in this server, or look in the log why it has not"
+                        + ". Deploy mpreg.ear in this server, or check the log for why it has not"
                         + " started; or set "
                         + ApplicationSettings.URL
                         + " to the ws:// or wss:// address of a node elsewhere",
@@ -310,7 +310,7 @@ public final class NodeTracker implements AutoCloseable {
         try {
             observer.close();
         } catch (Exception e) {
-            LOG.log(System.Logger.Level.DEBUG, "an observer was gone", e);
+            LOG.log(System.Logger.Level.DEBUG, "an observer could not be removed", e);
         }
     }
 }

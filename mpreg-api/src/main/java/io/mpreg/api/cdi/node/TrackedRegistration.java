@@ -80,7 +80,7 @@ public final class TrackedRegistration<R extends Registration> {
     public R current() {
         Registered<R> now = registered;
         if (now == null) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, description + " is not in place yet");
+            throw MpregException.of(ErrorCode.UNAVAILABLE, description + " is not registered yet");
         }
         return now.registration();
     }
@@ -201,7 +201,7 @@ public final class TrackedRegistration<R extends Registration> {
         try {
             registration.close();
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, description + " was gone with its node", e);
+            LOG.log(System.Logger.Level.DEBUG, description + " had already ended with its node", e);
         }
     }
 }

@@ -89,7 +89,7 @@ final class TrackedRegistrations {
                 isFinal(failure) ? System.Logger.Level.ERROR : System.Logger.Level.WARNING,
                 isFinal(failure)
                         ? "{0} is refused by the node: {1}"
-                        : "{0} is not in place and will be tried again: {1}",
+                        : "{0} could not be registered and will be retried: {1}",
                 tracked.description(),
                 failure instanceof MpregException known
                         ? known.code().id() + " " + known.getMessage()

@@ -120,7 +120,7 @@ class KeyStoresTest {
     void whatIsWrongIsNamed() {
         assertTrustRefused("nowhere.p12", "secret").hasMessageContaining("there is no such file");
         assertTrustRefused("none.p12", "secret")
-                .hasMessageContaining("it is no PKCS12 or JKS key store");
+                .hasMessageContaining("it is not a PKCS12 or JKS key store");
         assertTrustRefused("trusted.p12", "other")
                 .hasMessageContaining("the password in the file that")
                 .hasMessageContaining("is wrong");
