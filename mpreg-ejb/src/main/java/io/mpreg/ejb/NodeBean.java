@@ -137,7 +137,7 @@ public class NodeBean {
                 new Tickets<>(
                         configuration.tickets(), platform.platform().clock(), new SecureRandom());
         node.monitor().gauge("transport.tickets.unused", tickets::unused);
-        for (Tickets.Fate fate : Tickets.Fate.values()) {
+        for (Tickets.Outcome fate : Tickets.Outcome.values()) {
             node.monitor()
                     .gauge(
                             "transport.tickets." + fate.name().toLowerCase(Locale.ROOT),

@@ -1,7 +1,7 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.engine.journal.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.queue.QueueEngineSettings;
 import java.time.Duration;
 import java.util.Optional;

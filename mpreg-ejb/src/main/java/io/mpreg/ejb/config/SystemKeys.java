@@ -4,7 +4,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.cache.CacheEvent;
 import io.mpreg.engine.cache.CacheSettings;
 import io.mpreg.engine.cache.CoordinationSettings;
-import io.mpreg.engine.monitor.Level;
+import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.RouterSettings;
@@ -136,10 +136,11 @@ final class SystemKeys {
 
     MonitorSettings monitor() {
         MonitorSettings preset = MonitorSettings.defaults();
-        Map<MpregSystem, Level> levels = new EnumMap<>(MpregSystem.class);
+        Map<MpregSystem, MonitorLevel> levels = new EnumMap<>(MpregSystem.class);
         Map<MpregSystem, Double> shares = new EnumMap<>(MpregSystem.class);
         for (MpregSystem system : MpregSystem.values()) {
-            levels.put(system, keys.choice("mpreg.monitor.level." + system.label(), Level.ALL));
+            levels.put(
+                    system, keys.choice("mpreg.monitor.level." + system.label(), MonitorLevel.ALL));
             shares.put(system, keys.fraction("mpreg.monitor.sampling." + system.label(), 1));
         }
         return new MonitorSettings(

@@ -53,7 +53,7 @@ final class TransportKeys {
         TicketSettings preset = TicketSettings.defaults();
         return new TicketSettings(
                 keys.duration("mpreg.transport.ticket-lifetime", preset.lifetime(), SECOND, HOUR),
-                keys.number("mpreg.transport.tickets", preset.most(), 1, MANY));
+                keys.number("mpreg.transport.tickets", preset.maxUnused(), 1, MANY));
     }
 
     private LinkSettings links() {

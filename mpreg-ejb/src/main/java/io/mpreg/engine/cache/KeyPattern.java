@@ -1,7 +1,7 @@
 package io.mpreg.engine.cache;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.engine.topic.Segments;
+import io.mpreg.engine.topic.SegmentMatcher;
 
 /**
  * A pattern over keys, whose segments are parted by dots: {@code *} stands for one segment, {@code
@@ -41,6 +41,6 @@ final class KeyPattern {
     }
 
     boolean matches(String key) {
-        return Segments.matches(pattern, key);
+        return SegmentMatcher.matches(pattern, key);
     }
 }

@@ -17,9 +17,9 @@ import java.util.Map;
 public final class Gate {
 
     private static final String OWN_QUEUES = "mpreg.";
-    private static final int MOST_HEADERS = 1_000;
-    private static final int MOST_HEADER_CHARACTERS = 128 << 10;
-    private static final int LONGEST_CORRELATION = 256;
+    private static final int MAX_HEADERS = 1_000;
+    private static final int MAX_HEADER_CHARACTERS = 128 << 10;
+    private static final int MAX_CORRELATION_LENGTH = 256;
 
     private final GateSettings settings;
 
@@ -74,9 +74,9 @@ public final class Gate {
         if (all.isEmpty()) {
             return;
         }
-        if (all.size() > MOST_HEADERS) {
+        if (all.size() > MAX_HEADERS) {
             throw MpregRequestException.field(
-                    "headers", "there are " + all.size() + ", at most " + MOST_HEADERS + " may be");
+                    "headers", "there are " + all.size() + ", at most " + MAX_HEADERS + " may be");
         }
         long characters = 0;
         for (Map.Entry<String, String> header : all.entrySet()) {
@@ -88,23 +88,23 @@ public final class Gate {
                         "headers", "'" + header.getKey() + "' has half a character");
             }
         }
-        if (characters > MOST_HEADER_CHARACTERS) {
+        if (characters > MAX_HEADER_CHARACTERS) {
             throw MpregRequestException.field(
                     "headers",
                     "they have "
                             + characters
                             + " characters, at most "
-                            + MOST_HEADER_CHARACTERS
+                            + MAX_HEADER_CHARACTERS
                             + " may be");
         }
         String correlation = all.get(Headers.CORRELATION_ID);
-        if (correlation != null && correlation.length() > LONGEST_CORRELATION) {
+        if (correlation != null && correlation.length() > MAX_CORRELATION_LENGTH) {
             throw MpregRequestException.field(
                     Headers.CORRELATION_ID,
                     "it has "
                             + correlation.length()
                             + " characters, at most "
-                            + LONGEST_CORRELATION
+                            + MAX_CORRELATION_LENGTH
                             + " may be");
         }
     }

@@ -7,13 +7,13 @@ import java.util.Objects;
  * How tickets are kept.
  *
  * @param lifetime how long a ticket may be used after it was issued
- * @param most how many may be unused at a time
+ * @param maxUnused how many may be unused at a time
  */
-public record TicketSettings(Duration lifetime, int most) {
+public record TicketSettings(Duration lifetime, int maxUnused) {
 
     public TicketSettings {
         Objects.requireNonNull(lifetime, "lifetime");
-        if (lifetime.isNegative() || lifetime.isZero() || most < 1) {
+        if (lifetime.isNegative() || lifetime.isZero() || maxUnused < 1) {
             throw new IllegalArgumentException("a ticket must have time, and one must fit");
         }
     }

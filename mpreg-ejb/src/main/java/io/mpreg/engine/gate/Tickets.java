@@ -36,10 +36,10 @@ public final class Tickets<T> {
     /** All with the same lifetime, so the oldest, which expire first, are the first. */
     private final Map<String, Unused<T>> unused = new LinkedHashMap<>();
 
-    private final Map<Fate, Long> counts = new EnumMap<>(Fate.class);
+    private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
 
     /** What becomes of tickets. */
-    public enum Fate {
+    public enum Outcome {
         /** It was handed out. */
         ISSUED,
         /** It was used. */
@@ -79,13 +79,14 @@ public final class Tickets<T> {
         synchronized (unused) {
             long now = clock.nanos();
             expire(now);
-            if (unused.size() >= settings.most()) {
-                count(Fate.WITHHELD);
+            if (unused.size() >= settings.maxUnused()) {
+                count(Outcome.WITHHELD);
                 throw MpregLimitException.of(
-                        "too many tickets are unused (mpreg.transport.tickets)", settings.most());
+                        "too many tickets are unused (mpreg.transport.tickets)",
+                        settings.maxUnused());
             }
             unused.put(ticket, new Unused<>(holder, now));
-            count(Fate.ISSUED);
+            count(Outcome.ISSUED);
         }
         return ticket;
     }
@@ -95,7 +96,7 @@ public final class Tickets<T> {
         synchronized (unused) {
             expire(clock.nanos());
             Unused<T> found = ticket.length() == CHARACTERS ? unused.remove(ticket) : null;
-            count(found == null ? Fate.REFUSED : Fate.REDEEMED);
+            count(found == null ? Outcome.REFUSED : Outcome.REDEEMED);
             return Optional.ofNullable(found).map(Unused::holder);
         }
     }
@@ -104,16 +105,16 @@ public final class Tickets<T> {
         Iterator<Unused<T>> oldest = unused.values().iterator();
         while (oldest.hasNext() && now - oldest.next().issued() >= settings.lifetime().toNanos()) {
             oldest.remove();
-            count(Fate.EXPIRED);
+            count(Outcome.EXPIRED);
         }
     }
 
-    private void count(Fate fate) {
+    private void count(Outcome fate) {
         counts.merge(fate, 1L, Long::sum);
     }
 
     /** How many tickets had that fate. */
-    public long counted(Fate fate) {
+    public long counted(Outcome fate) {
         synchronized (unused) {
             return counts.getOrDefault(fate, 0L);
         }

@@ -1,6 +1,6 @@
 /**
- * The one gate that every request passes: who may do what, and within which limits. For the other
- * engine packages.
+ * Admission of requests: the caller, its permissions and the size limits. Every system checks its
+ * requests here. Start at {@link io.mpreg.engine.gate.Gate}.
  */
 @NullMarked
 package io.mpreg.engine.gate;

@@ -1,5 +1,29 @@
 package io.mpreg.engine.journal;
 
+import io.mpreg.engine.journal.disk.Disk;
+import io.mpreg.engine.journal.disk.FolderDisk;
+import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.log.AppendLog;
+import io.mpreg.engine.journal.log.JournalCounters;
+import io.mpreg.engine.journal.log.JournalReader;
+import io.mpreg.engine.journal.log.JournalWriter;
+import io.mpreg.engine.journal.log.Parts;
+import io.mpreg.engine.journal.log.ReserveUse;
+import io.mpreg.engine.journal.maintenance.Keeper;
+import io.mpreg.engine.journal.recovery.Recovery;
+import io.mpreg.engine.journal.segment.RecordFormat;
+import io.mpreg.engine.journal.segment.Segment;
+import io.mpreg.engine.journal.segment.SegmentChain;
+import io.mpreg.engine.journal.segment.SegmentFiles;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.RecordSink;
+import io.mpreg.engine.journal.spi.RecoveryReport;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import java.io.IOException;
@@ -13,8 +37,8 @@ import java.util.function.Consumer;
  * An append-only log in a folder of its own, whose records leave when they are released.
  *
  * <p><b>Positions.</b> An append returns where the record is. The position is valid until the
- * record is released or {@linkplain Relocation moved}. Positions only grow. {@link Entry#sequence}
- * is what identifies a record for good.
+ * record is released or {@linkplain Relocation moved}. Positions only grow. {@link
+ * JournalRecord#sequence} is what identifies a record for good.
  *
  * <p><b>Releasing.</b> {@link #release} writes a record of its own kind that names the dead ones;
  * replay never shows it, nor what it released. The journal sees to it that a release is kept as
@@ -40,11 +64,11 @@ public final class Journal implements AutoCloseable {
     private final Disk disk;
     private final Disk.Lock lock;
     private final RecoveryReport recovery;
-    private final Log log;
-    private final Reader reader;
-    private final Writer writer;
+    private final AppendLog log;
+    private final JournalReader reader;
+    private final JournalWriter writer;
     private final Keeper keeper;
-    private final Crew crew;
+    private final JournalThreads threads;
     private final long latest;
 
     private Journal(
@@ -52,19 +76,19 @@ public final class Journal implements AutoCloseable {
             Disk.Lock lock,
             JournalSettings settings,
             Platform platform,
-            Segments files,
+            SegmentFiles files,
             Recovery.Recovered recovered,
             Relocation relocation) {
         this.disk = disk;
         this.lock = lock;
         this.recovery = recovered.report();
         this.latest = recovered.latest();
-        Chain chain = recovered.chain();
-        this.log = new Log(disk, settings, chain, recovered.end(), recovered.nextSequence());
-        this.reader = new Reader(disk, log);
+        SegmentChain chain = recovered.chain();
+        this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
+        this.reader = new JournalReader(disk, log);
         Clock clock = platform.clock();
         this.writer =
-                new Writer(
+                new JournalWriter(
                         disk,
                         log,
                         clock,
@@ -72,8 +96,8 @@ public final class Journal implements AutoCloseable {
                         recovered.end(),
                         recovered.nextSequence() - 1);
         this.keeper = new Keeper(disk, settings, log, writer, files, clock, relocation);
-        writer.makingRoom(keeper::giveUpSpare);
-        this.crew = new Crew(platform, settings, log, writer, keeper);
+        writer.onNoSpace(keeper::giveUpSpare);
+        this.threads = new JournalThreads(platform, settings, log, writer, keeper);
     }
 
     /**
@@ -87,16 +111,16 @@ public final class Journal implements AutoCloseable {
             Path folder,
             JournalSettings settings,
             Platform platform,
-            Replay replay,
+            ReplayListener replay,
             Relocation relocation) {
         Disk disk;
         try {
-            disk = FolderDisk.made(folder);
+            disk = FolderDisk.create(folder);
         } catch (IOException e) {
-            throw Problem.failed(new FolderDisk(folder), "making the folder", e);
+            throw JournalErrors.failed(new FolderDisk(folder), "making the folder", e);
         }
         Journal journal = open(disk, settings, platform, replay, relocation);
-        journal.crew.start();
+        journal.threads.start();
         return journal;
     }
 
@@ -105,13 +129,13 @@ public final class Journal implements AutoCloseable {
             Disk disk,
             JournalSettings settings,
             Platform platform,
-            Replay replay,
+            ReplayListener replay,
             Relocation relocation) {
         long begin = platform.clock().nanos();
         Disk.Lock lock = lock(disk);
         boolean complete = false;
         try {
-            Segments files = new Segments(disk, settings, platform.clock());
+            SegmentFiles files = new SegmentFiles(disk, settings, platform.clock());
             Recovery.Recovered recovered =
                     new Recovery(disk, files, platform.clock()).run(replay, begin);
             Journal journal =
@@ -130,8 +154,8 @@ public final class Journal implements AutoCloseable {
      * Says how to tell who waits: those whose records were written in one go are told within {@code
      * turn}, on the thread that wrote.
      */
-    public void telling(Consumer<Runnable> turn) {
-        writer.telling(turn);
+    public void notifyWithin(Consumer<Runnable> turn) {
+        writer.notifyWithin(turn);
     }
 
     /**
@@ -147,8 +171,8 @@ public final class Journal implements AutoCloseable {
      * @throws io.mpreg.api.MpregRequestException if the record is larger than a segment allows
      * @throws io.mpreg.api.MpregUnavailableException if the journal is closed
      */
-    public long append(int type, byte[] header, byte[] body, Level level, Done done) {
-        return log.add(new Parts.Data(type, header, body), Kind.RECORD, level, done, true);
+    public long append(int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
+        return log.add(new Parts.Data(type, header, body), ReserveUse.RECORD, level, done, true);
     }
 
     /**
@@ -156,24 +180,27 @@ public final class Journal implements AutoCloseable {
      * nobody is woken for it. When this returns {@code done} has been told, unless another thread
      * was writing; then that follows.
      */
-    public void appendAndDrive(int type, byte[] header, byte[] body, Level level, Done done) {
-        log.addQuietly(new Parts.Data(type, header, body), Kind.RECORD, level, done, true);
+    public void appendAndDrive(
+            int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
+        log.addWithoutWake(
+                new Parts.Data(type, header, body), ReserveUse.RECORD, level, done, true);
         if (!writer.round(false)) {
             log.wakeWriter();
         }
     }
 
     /** Like {@link #append}, but refuses at once instead of waiting. */
-    public long tryAppend(int type, byte[] header, byte[] body, Level level, Done done) {
-        return log.add(new Parts.Data(type, header, body), Kind.RECORD, level, done, false);
+    public long tryAppend(
+            int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
+        return log.add(new Parts.Data(type, header, body), ReserveUse.RECORD, level, done, false);
     }
 
     /**
      * Like {@link #tryAppend}, for a short record that says what became of another one: it may use
      * a part of the reserve, so that records are worked off when the journal is full.
      */
-    public long tryNote(int type, byte[] header, Level level, Done done) {
-        return log.add(new Parts.Data(type, header, NOTHING), Kind.MOVE, level, done, false);
+    public long tryNote(int type, byte[] header, SyncLevel level, AppendListener done) {
+        return log.add(new Parts.Data(type, header, NOTHING), ReserveUse.MOVE, level, done, false);
     }
 
     /**
@@ -185,7 +212,7 @@ public final class Journal implements AutoCloseable {
      * @param positions what is dead, 1 to {@link #MAX_RELEASE} of them
      * @param done learns when the release is safe; its position is that of the release
      */
-    public void release(long[] positions, Level level, Done done) {
+    public void release(long[] positions, SyncLevel level, AppendListener done) {
         release(positions, level, done, true);
     }
 
@@ -193,7 +220,7 @@ public final class Journal implements AutoCloseable {
      * Like {@link #release}, but refuses at once instead of waiting. What is refused may be
      * released in part; releasing it again does no harm.
      */
-    public void tryRelease(long[] positions, Level level, Done done) {
+    public void tryRelease(long[] positions, SyncLevel level, AppendListener done) {
         release(positions, level, done, false);
     }
 
@@ -204,7 +231,7 @@ public final class Journal implements AutoCloseable {
      * @throws io.mpreg.api.MpregStorageException {@code MPREG-3002} if it is damaged, {@code
      *     MPREG-3001} if it cannot be read
      */
-    public Optional<Entry> read(long position) {
+    public Optional<JournalRecord> read(long position) {
         return reader.read(position);
     }
 
@@ -212,20 +239,20 @@ public final class Journal implements AutoCloseable {
      * Reads those of some records that lie near each other, many with one read of the disk. What is
      * gone, damaged, or lies alone is left out: {@link #read} tells what there is to it.
      *
-     * <p>At most {@value Reader#BLOCKS} threads do so at the same time, each with a block of
-     * {@value Reader#BLOCK} bytes; for others this does nothing.
+     * <p>At most {@value JournalReader#BLOCKS} threads do so at the same time, each with a block of
+     * {@value JournalReader#BLOCK} bytes; for others this does nothing.
      *
      * @param positions the records, in any order
      * @param count how many of them
      */
-    public void readTogether(long[] positions, int count, Reading into) {
+    public void readTogether(long[] positions, int count, RecordSink into) {
         reader.readTogether(positions, count, into);
     }
 
     /**
      * Writes and forces on the caller's thread what waits, unless the writer is at it. Who appends
-     * and then waits for {@link Done} is served sooner by calling this in between, because no other
-     * thread has to wake up.
+     * and then waits for {@link AppendListener} is served sooner by calling this in between,
+     * because no other thread has to wake up.
      *
      * @return whether something was written
      */
@@ -245,7 +272,8 @@ public final class Journal implements AutoCloseable {
     /** The journal at this moment. */
     public JournalStatus status() {
         return log.status(
-                new Tally.Others(writer.forces(), keeper.moved(), keeper.recycled(), recovery));
+                new JournalCounters.Others(
+                        writer.forces(), keeper.moved(), keeper.recycled(), recovery));
     }
 
     /** Confirms what was appended, forces it, and gives the folder back. */
@@ -255,19 +283,19 @@ public final class Journal implements AutoCloseable {
             return;
         }
         // The keeper may be waiting for what it wrote.
-        writer.waitNoMore();
-        crew.stop();
+        writer.stopWaitingForSpace();
+        threads.stop();
         try {
             writer.finish();
         } finally {
-            log.with(Chain::all).forEach(this::close);
+            log.with(SegmentChain::all).forEach(this::close);
             unlock(disk, lock);
         }
     }
 
     /** The number of the segment of a position, for messages. */
     public static long segment(long position) {
-        return Format.segment(position);
+        return RecordFormat.segment(position);
     }
 
     /** Does what the keeper would do. */
@@ -275,7 +303,7 @@ public final class Journal implements AutoCloseable {
         keeper.pass();
     }
 
-    private void release(long[] positions, Level level, Done done, boolean wait) {
+    private void release(long[] positions, SyncLevel level, AppendListener done, boolean wait) {
         if (positions.length < 1 || positions.length > MAX_RELEASE) {
             throw new IllegalArgumentException(
                     "positions must be 1 to " + MAX_RELEASE + ", were " + positions.length);
@@ -283,7 +311,7 @@ public final class Journal implements AutoCloseable {
         int from = 0;
         while (positions.length - from > ONE_RELEASE) {
             long[] part = Arrays.copyOfRange(positions, from, from + ONE_RELEASE);
-            log.release(part, level, Done.IGNORED, wait);
+            log.release(part, level, AppendListener.IGNORED, wait);
             from += ONE_RELEASE;
         }
         // What is safe is so in order, so the last one speaks for all.
@@ -302,11 +330,11 @@ public final class Journal implements AutoCloseable {
         try {
             Disk.Lock lock = disk.lock();
             if (lock == null) {
-                throw Problem.locked(disk);
+                throw JournalErrors.locked(disk);
             }
             return lock;
         } catch (IOException e) {
-            throw Problem.failed(disk, "locking it", e);
+            throw JournalErrors.failed(disk, "locking it", e);
         }
     }
 

@@ -1,5 +1,16 @@
 package io.mpreg.engine.journal;
 
+import io.mpreg.engine.journal.disk.DamageException;
+import io.mpreg.engine.journal.disk.Disk;
+import io.mpreg.engine.journal.disk.FolderDisk;
+import io.mpreg.engine.journal.disk.JournalMessages;
+import io.mpreg.engine.journal.recovery.JournalScan;
+import io.mpreg.engine.journal.recovery.OverlayDisk;
+import io.mpreg.engine.journal.recovery.Repair;
+import io.mpreg.engine.journal.segment.RecordFormat;
+import io.mpreg.engine.journal.segment.Segment;
+import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.segment.SegmentReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -22,7 +33,7 @@ import java.util.List;
  */
 public final class JournalCommand {
 
-    static final int WELL = 0;
+    static final int OK = 0;
     static final int DAMAGED = 1;
     static final int USAGE = 2;
     static final int UNREADABLE = 3;
@@ -71,7 +82,7 @@ public final class JournalCommand {
         }
         try (Disk.Lock lock = disk.lock()) {
             if (lock == null) {
-                err.println(Advice.locked(disk));
+                err.println(JournalMessages.locked(disk));
                 return UNREADABLE;
             }
             if (disk.list().stream().noneMatch(SegmentHeader::isSegment)) {
@@ -84,7 +95,7 @@ public final class JournalCommand {
                 default -> repair(yes);
             };
         } catch (IOException e) {
-            err.println(Advice.failed(disk, "reading it", e));
+            err.println(JournalMessages.failed(disk, "reading it", e));
             return UNREADABLE;
         }
     }
@@ -92,7 +103,7 @@ public final class JournalCommand {
     private int verify() throws IOException {
         List<Segment> opened = new ArrayList<>();
         try {
-            Survey survey = Survey.of(disk, opened);
+            JournalScan survey = JournalScan.of(disk, opened);
             for (Segment segment : opened) {
                 out.printf(
                         "%s  %,d bytes, records %,d, of them live %,d%n",
@@ -108,9 +119,9 @@ public final class JournalCommand {
                         survey.head().name(), survey.end(), survey.tornBytes());
             }
             out.println("The journal is as it was written.");
-            return WELL;
-        } catch (Damage e) {
-            return tell(e);
+            return OK;
+        } catch (DamageException e) {
+            return report(e);
         } finally {
             close(opened);
         }
@@ -119,11 +130,11 @@ public final class JournalCommand {
     private int print(long limit) throws IOException {
         List<Segment> opened = new ArrayList<>();
         try {
-            int code = WELL;
+            int code = OK;
             try {
-                Survey.of(disk, opened);
-            } catch (Damage e) {
-                code = tell(e);
+                JournalScan.of(disk, opened);
+            } catch (DamageException e) {
+                code = report(e);
             }
             long left = limit;
             for (Segment segment : opened) {
@@ -143,7 +154,7 @@ public final class JournalCommand {
     private static String describe(Segment segment, SegmentReader reader) {
         String place = reader.offset() + " #" + reader.sequence();
         return switch (reader.kind()) {
-            case Format.DATA ->
+            case RecordFormat.DATA ->
                     place
                             + " record of type "
                             + reader.type()
@@ -151,16 +162,16 @@ public final class JournalCommand {
                             + reader.extra()
                             + ", bytes "
                             + reader.length()
-                            + (segment.lives(reader.offset()) ? ", live" : ", released or moved");
-            case Format.RELEASE -> place + " release of " + targets(reader);
-            case Format.MARK ->
+                            + (segment.isLive(reader.offset()) ? ", live" : ", released or moved");
+            case RecordFormat.RELEASE -> place + " release of " + targets(reader);
+            case RecordFormat.MARK ->
                     place
                             + " mark: on stable storage up to #"
                             + reader.extra()
                             + (reader.time() == 0
                                     ? ""
                                     : ", written " + Instant.ofEpochMilli(reader.time()));
-            case Format.TRIM ->
+            case RecordFormat.TRIM ->
                     place + " trim: the oldest is " + SegmentHeader.name(reader.extra());
             default -> place + " gap of " + reader.number() + " bytes, left by a repair";
         };
@@ -171,9 +182,9 @@ public final class JournalCommand {
         for (int i = 0; i < reader.extra(); i++) {
             long target = reader.target(i);
             all.append(i == 0 ? "" : ", ")
-                    .append(SegmentHeader.name(Format.segment(target)))
+                    .append(SegmentHeader.name(RecordFormat.segment(target)))
                     .append(' ')
-                    .append(Format.offset(target));
+                    .append(RecordFormat.offset(target));
         }
         return all.isEmpty() ? "nothing" : all.toString();
     }
@@ -181,23 +192,23 @@ public final class JournalCommand {
     private int repair(boolean yes) throws IOException {
         List<String> steps;
         try {
-            steps = new Repair(new Overlay(disk), false).run();
+            steps = new Repair(new OverlayDisk(disk), false).run();
             if (yes && !steps.isEmpty()) {
                 steps = new Repair(disk, true).run();
             }
-        } catch (Damage e) {
-            tell(e);
+        } catch (DamageException e) {
+            report(e);
             out.println("This cannot be repaired.");
             return e.newer() ? UNREADABLE : DAMAGED;
         }
         if (steps.isEmpty()) {
             out.println("The journal is as it was written; there is nothing to repair.");
-            return WELL;
+            return OK;
         }
         steps.forEach(out::println);
         if (yes) {
             out.println("Repaired. The files as they were end in .damaged.");
-            return WELL;
+            return OK;
         }
         out.println(
                 "Nothing was changed yet. Records in the damaged places are lost; messages that"
@@ -205,7 +216,7 @@ public final class JournalCommand {
         return DAMAGED;
     }
 
-    private int tell(Damage damage) {
+    private int report(DamageException damage) {
         out.println(damage.getMessage() + ".");
         return damage.newer() ? UNREADABLE : DAMAGED;
     }
@@ -230,7 +241,7 @@ public final class JournalCommand {
                   repair FOLDER [--yes]     says what a repair would do; does it with --yes
                 The node of the folder must be stopped. Run it as the user of the server.\
                 """
-                        .formatted(Advice.COMMAND));
+                        .formatted(JournalMessages.COMMAND));
         return USAGE;
     }
 

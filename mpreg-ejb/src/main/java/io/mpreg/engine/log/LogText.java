@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class LogText {
 
     /** The characters that are printed of a text. */
-    static final int LONGEST = 200;
+    static final int MAX_LENGTH = 200;
 
     /** The characters that are printed of the message of a failure. */
-    static final int LONGEST_MESSAGE = 2_000;
+    static final int MAX_MESSAGE_LENGTH = 2_000;
 
     private LogText() {}
 
@@ -34,7 +34,7 @@ public final class LogText {
      * cut, with its length behind it.
      */
     public static String of(@Nullable Object value) {
-        return text(String.valueOf(value), LONGEST);
+        return text(String.valueOf(value), MAX_LENGTH);
     }
 
     /**
@@ -55,7 +55,7 @@ public final class LogText {
             return true;
         }
         String printed = failure.toString();
-        return text(printed, LONGEST_MESSAGE).equals(printed)
+        return text(printed, MAX_MESSAGE_LENGTH).equals(printed)
                 && isPlain(failure.getCause(), seen)
                 && Arrays.stream(failure.getSuppressed()).allMatch(other -> isPlain(other, seen));
     }
@@ -116,7 +116,7 @@ public final class LogText {
          */
         Printed(Throwable failure, Set<Throwable> seen) {
             super(null, cause(failure, seen), true, true);
-            this.text = text(failure.toString(), LONGEST_MESSAGE);
+            this.text = text(failure.toString(), MAX_MESSAGE_LENGTH);
             setStackTrace(failure.getStackTrace());
             for (Throwable other : failure.getSuppressed()) {
                 if (seen.add(other)) {

@@ -1,6 +1,6 @@
 /**
- * Text that a log may print. Every system that logs an id, a name, a header or a failure which a
- * client had a part in prints it through {@link io.mpreg.engine.log.LogText}, where reading starts.
+ * Escaping of untrusted text for the log. Every system uses it to log ids, names, headers and
+ * failures that a client influenced. Start at {@link io.mpreg.engine.log.LogText}.
  */
 @NullMarked
 package io.mpreg.engine.log;

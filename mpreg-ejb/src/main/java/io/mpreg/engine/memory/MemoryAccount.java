@@ -14,7 +14,7 @@ public final class MemoryAccount {
 
     private final MemoryBudget budget;
     private final String name;
-    private final long most;
+    private final long ceiling;
     private final @Nullable Reclaimer reclaimer;
     private final LongAdder used = new LongAdder();
 
@@ -24,7 +24,7 @@ public final class MemoryAccount {
     MemoryAccount(MemoryBudget budget, String name, long most, @Nullable Reclaimer reclaimer) {
         this.budget = budget;
         this.name = name;
-        this.most = most;
+        this.ceiling = most;
         this.reclaimer = reclaimer;
     }
 
@@ -44,7 +44,7 @@ public final class MemoryAccount {
      * @return false if they do not; nothing is booked then
      */
     public boolean reserve(long bytes) {
-        boolean fits = budget.reserve(bytes, most);
+        boolean fits = budget.reserve(bytes, ceiling);
         if (fits) {
             used.add(bytes);
         }

@@ -1,7 +1,6 @@
 /**
- * The memory budget of a node: what all systems together may keep on the heap. Whoever keeps bytes
- * of others on the heap books them on an account of the {@link
- * io.mpreg.engine.memory.MemoryBudget}, where reading starts.
+ * The heap budget that all systems of a node share. Every system that keeps user data on the heap
+ * books it here. Start at {@link io.mpreg.engine.memory.MemoryBudget}.
  */
 @NullMarked
 package io.mpreg.engine.memory;

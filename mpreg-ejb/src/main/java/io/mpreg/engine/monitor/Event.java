@@ -29,7 +29,7 @@ public record Event(
         long latencyNanos,
         boolean success,
         Map<String, String> details)
-        implements Remembered {
+        implements RingEntry {
 
     /** An event without target, latency and details. */
     public static Event of(

@@ -30,12 +30,12 @@ final class EventRing {
     private static final int MEMBER_BYTES = 128;
 
     /** How many runs fit at least into a ring that takes them. */
-    private static final int FEWEST_RUNS = 16;
+    private static final int MIN_RUNS = 16;
 
     /** How many events pass between two looks at the bytes, unless one is large. */
     private static final int CHECK_EVERY = 64;
 
-    private static final int LATELY = 16;
+    private static final int SIZE_CACHE_SLOTS = 16;
 
     private static final int LARGE = 16 << 10;
 
@@ -46,7 +46,7 @@ final class EventRing {
     private final long[] stamps;
     private final long[] millis;
     private final int[] sizes;
-    private final @Nullable Remembered[] events;
+    private final @Nullable RingEntry[] events;
     private final long maxBytes;
     private final AtomicLong next = new AtomicLong();
     private final AtomicLong oldest = new AtomicLong();
@@ -56,14 +56,14 @@ final class EventRing {
      * The sizes of details that were seen of late, each at a place of its own; any thread's,
      * immutable, and so without order.
      */
-    private final @Nullable Sized[] lately = new Sized[LATELY];
+    private final @Nullable Sized[] sizeCache = new Sized[SIZE_CACHE_SLOTS];
 
     EventRing(int capacity, long maxBytes, Clock clock) {
         this.capacity = capacity;
         this.stamps = new long[capacity];
         this.millis = new long[capacity];
         this.sizes = new int[capacity];
-        this.events = new Remembered[capacity];
+        this.events = new RingEntry[capacity];
         this.maxBytes = maxBytes;
         this.clock = clock;
     }
@@ -88,8 +88,7 @@ final class EventRing {
 
     /** Whether the ring is large enough for runs of so many events. */
     boolean takesRunsOf(int count) {
-        return count * FEWEST_RUNS <= capacity
-                && (long) count * MEMBER_BYTES * FEWEST_RUNS <= maxBytes;
+        return count * MIN_RUNS <= capacity && (long) count * MEMBER_BYTES * MIN_RUNS <= maxBytes;
     }
 
     /**
@@ -116,12 +115,12 @@ final class EventRing {
     }
 
     /** The events that pass the test, the oldest first. */
-    List<Noted> select(Predicate<Event> test) {
-        List<Noted> found = new ArrayList<>();
+    List<RecordedEvent> select(Predicate<Event> test) {
+        List<RecordedEvent> found = new ArrayList<>();
         for (int slot = 0; slot < capacity; slot++) {
             read(slot, test, found);
         }
-        found.sort(Comparator.comparingLong(Noted::sequence));
+        found.sort(Comparator.comparingLong(RecordedEvent::sequence));
         return found;
     }
 
@@ -139,13 +138,13 @@ final class EventRing {
         return next.get() - place;
     }
 
-    private void read(int slot, Predicate<Event> test, List<Noted> found) {
+    private void read(int slot, Predicate<Event> test, List<RecordedEvent> found) {
         while (true) {
             long stamp = (long) STAMP.getAcquire(stamps, slot);
             if (stamp == 0 || isWriting(stamp)) {
                 return;
             }
-            Remembered what = events[slot];
+            RingEntry what = events[slot];
             long at = millis[slot];
             int size = sizes[slot];
             VarHandle.acquireFence();
@@ -154,7 +153,7 @@ final class EventRing {
                 if (what instanceof EventRun run) {
                     read(run, sequence, size, test, found);
                 } else if (what instanceof Event event && test.test(event)) {
-                    found.add(new Noted(sequence, at, size, event));
+                    found.add(new RecordedEvent(sequence, at, size, event));
                 }
                 return;
             }
@@ -162,17 +161,23 @@ final class EventRing {
     }
 
     private static void read(
-            EventRun run, long sequence, int bytes, Predicate<Event> test, List<Noted> found) {
+            EventRun run,
+            long sequence,
+            int bytes,
+            Predicate<Event> test,
+            List<RecordedEvent> found) {
         int count = run.size();
         for (int i = 0; i < count; i++) {
             Event event = run.event(i);
             if (test.test(event)) {
-                found.add(new Noted(sequence + i, run.millis(i), bytes / run.capacity(), event));
+                found.add(
+                        new RecordedEvent(
+                                sequence + i, run.millis(i), bytes / run.capacity(), event));
             }
         }
     }
 
-    private void put(long number, int count, long now, int size, Remembered what, int freed) {
+    private void put(long number, int count, long now, int size, RingEntry what, int freed) {
         long sequence = number;
         while (true) {
             int slot = slot(sequence);
@@ -257,8 +262,8 @@ final class EventRing {
 
     /* Those who note very often have the same details each time. */
     private long size(Map<String, String> details) {
-        int place = System.identityHashCode(details) & LATELY - 1;
-        Sized last = lately[place];
+        int place = System.identityHashCode(details) & SIZE_CACHE_SLOTS - 1;
+        Sized last = sizeCache[place];
         if (last != null && last.details == details) {
             return last.bytes;
         }
@@ -266,7 +271,7 @@ final class EventRing {
         for (Map.Entry<String, String> detail : details.entrySet()) {
             size += 64 + detail.getKey().length() + 2L * detail.getValue().length();
         }
-        lately[place] = new Sized(details, size);
+        sizeCache[place] = new Sized(details, size);
         return size;
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
  *
  * <p><b>Threads.</b> One thread adds at a time; any thread reads what was added so far.
  */
-public final class EventRun implements Remembered {
+public final class EventRun implements RingEntry {
 
     private static final int REFERENCES = 3;
     private static final int NUMBERS = 2;
@@ -93,7 +93,7 @@ public final class EventRun implements Remembered {
     }
 
     /** Whether that event happened to the very same, at that time. */
-    public boolean tells(int index, Object trackingId, long millis) {
+    public boolean isAbout(int index, Object trackingId, long millis) {
         return references[REFERENCES * index] == trackingId && millis(index) == millis;
     }
 

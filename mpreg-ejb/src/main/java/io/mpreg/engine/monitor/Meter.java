@@ -22,7 +22,7 @@ final class Meter {
     private static final long UNIT_NANOS = 1_000;
 
     private final LongAdder operations = new LongAdder();
-    private final List<LongSupplier> elsewhere = new CopyOnWriteArrayList<>();
+    private final List<LongSupplier> externalCounts = new CopyOnWriteArrayList<>();
     private final LongAdder errors = new LongAdder();
     private final Recorder latencies = new Recorder(UNIT_NANOS, MAX_NANOS, 2);
     private final Object lock = new Object();
@@ -53,7 +53,7 @@ final class Meter {
 
     /** Adds operations that somebody else counts. */
     void alsoCounts(LongSupplier more) {
-        elsewhere.add(more);
+        externalCounts.add(more);
     }
 
     void countAll(Event[] events, int count) {
@@ -107,7 +107,7 @@ final class Meter {
         }
     }
 
-    Reading read() {
+    MeterSnapshot read() {
         synchronized (lock) {
             collect();
             Histogram all = histogram();
@@ -119,7 +119,7 @@ final class Meter {
             long total = Math.max(failed, operations());
             long recent = total - operationsBefore[first];
             long recentErrors = failed - errorsBefore[first];
-            return new Reading(
+            return new MeterSnapshot(
                     total,
                     failed,
                     rate,
@@ -133,7 +133,7 @@ final class Meter {
 
     private long operations() {
         long sum = operations.sum();
-        for (LongSupplier more : elsewhere) {
+        for (LongSupplier more : externalCounts) {
             sum += more.getAsLong();
         }
         return sum;

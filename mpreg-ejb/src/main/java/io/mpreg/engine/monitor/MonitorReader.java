@@ -50,7 +50,7 @@ final class MonitorReader implements MonitorClient {
 
     @Override
     public HealthReport health() {
-        Health health = new Health();
+        HealthCalculator health = new HealthCalculator();
         for (MpregSystem system : MpregSystem.values()) {
             if (monitor.watches(system)) {
                 health.add(system, monitor.meter(system).read());
@@ -75,7 +75,7 @@ final class MonitorReader implements MonitorClient {
         return Map.copyOf(metrics);
     }
 
-    private static void put(Map<String, Object> metrics, String name, Reading reading) {
+    private static void put(Map<String, Object> metrics, String name, MeterSnapshot reading) {
         metrics.put(name + ".operations", reading.operations());
         metrics.put(name + ".errors", reading.errors());
         metrics.put(name + ".rate", reading.rate());
@@ -89,7 +89,7 @@ final class MonitorReader implements MonitorClient {
         return monitor.ring().select(test).stream().map(this::shown).toList();
     }
 
-    private MonitorEvent shown(Noted noted) {
+    private MonitorEvent shown(RecordedEvent noted) {
         Event event = noted.event();
         return new MonitorEvent(
                 event.trackingId().toString(),

@@ -10,7 +10,7 @@ import java.util.Objects;
  *
  * @param capacity how many events are remembered
  * @param maxBytes about how many bytes these events may take
- * @param levels how much is noted of each system; {@link Level#ALL} of those left out
+ * @param levels how much is noted of each system; {@link MonitorLevel#ALL} of those left out
  * @param sampling the share of correlations, 0 to 1, whose events are remembered, by system; 1 for
  *     those left out. All are counted
  * @param interval how often rates are taken
@@ -18,11 +18,11 @@ import java.util.Objects;
 public record MonitorSettings(
         int capacity,
         long maxBytes,
-        Map<MpregSystem, Level> levels,
+        Map<MpregSystem, MonitorLevel> levels,
         Map<MpregSystem, Double> sampling,
         Duration interval) {
 
-    private static final Duration LONGEST = Duration.ofDays(365);
+    private static final Duration MAX_INTERVAL = Duration.ofDays(365);
 
     public MonitorSettings {
         if (capacity < 1) {
@@ -47,8 +47,8 @@ public record MonitorSettings(
         if (interval.isNegative() || interval.isZero()) {
             throw new IllegalArgumentException("interval must be positive, was " + interval);
         }
-        if (interval.compareTo(LONGEST) > 0) {
-            interval = LONGEST;
+        if (interval.compareTo(MAX_INTERVAL) > 0) {
+            interval = MAX_INTERVAL;
         }
     }
 
@@ -58,8 +58,8 @@ public record MonitorSettings(
     }
 
     /** The same with another level for one system. */
-    public MonitorSettings level(MpregSystem system, Level level) {
-        Map<MpregSystem, Level> more = new java.util.HashMap<>(levels);
+    public MonitorSettings level(MpregSystem system, MonitorLevel level) {
+        Map<MpregSystem, MonitorLevel> more = new java.util.HashMap<>(levels);
         more.put(system, level);
         return new MonitorSettings(capacity, maxBytes, more, sampling, interval);
     }

@@ -58,13 +58,13 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
 
     @Override
     public boolean watches(MpregSystem system) {
-        return sampling.level(system) != Level.OFF;
+        return sampling.level(system) != MonitorLevel.OFF;
     }
 
     @Override
     public void record(Event event) {
-        Level level = sampling.level(event.system());
-        if (level == Level.OFF || closed) {
+        MonitorLevel level = sampling.level(event.system());
+        if (level == MonitorLevel.OFF || closed) {
             return;
         }
         MpregSystem target = event.target();
@@ -74,7 +74,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         if (isOperation(event.type())) {
             meters[owner(event).ordinal()].count(event.success(), event.latencyNanos());
         }
-        if (level == Level.ALL ? sampling.takes(event) : !event.success()) {
+        if (level == MonitorLevel.ALL ? sampling.takes(event) : !event.success()) {
             ring.add(event);
         }
     }
@@ -82,7 +82,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     @Override
     public void remember(Event event, long millis) {
         MpregSystem system = event.system();
-        if (sampling.level(system) == Level.ALL && !closed && sampling.takes(event)) {
+        if (sampling.level(system) == MonitorLevel.ALL && !closed && sampling.takes(event)) {
             ring.put(ring.reserve(1), event, millis);
         }
     }
@@ -96,7 +96,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
 
     @Override
     public long reserve(MpregSystem system, int count) {
-        boolean all = sampling.level(system) == Level.ALL && !sampling.isPartial(system);
+        boolean all = sampling.level(system) == MonitorLevel.ALL && !sampling.isPartial(system);
         boolean fitting = count == 1 || ring.takesRunsOf(count);
         return all && fitting && !closed ? ring.reserve(count) : -1;
     }

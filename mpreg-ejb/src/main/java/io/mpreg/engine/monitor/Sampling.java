@@ -13,18 +13,18 @@ final class Sampling {
     private static final MpregSystem[] SYSTEMS = MpregSystem.values();
     private static final long EVERYTHING = 1L << 32;
 
-    private final Level[] levels = new Level[SYSTEMS.length];
+    private final MonitorLevel[] levels = new MonitorLevel[SYSTEMS.length];
     private final long[] thresholds = new long[SYSTEMS.length];
 
     Sampling(MonitorSettings settings) {
         for (MpregSystem system : SYSTEMS) {
-            levels[system.ordinal()] = settings.levels().getOrDefault(system, Level.ALL);
+            levels[system.ordinal()] = settings.levels().getOrDefault(system, MonitorLevel.ALL);
             double share = settings.sampling().getOrDefault(system, 1.0);
             thresholds[system.ordinal()] = Math.round(share * EVERYTHING);
         }
     }
 
-    Level level(MpregSystem system) {
+    MonitorLevel level(MpregSystem system) {
         return levels[system.ordinal()];
     }
 

@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.journal.JournalStatus;
+import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.store.JournalStore;
 import java.util.function.ToLongFunction;

@@ -9,7 +9,7 @@ import io.mpreg.api.spi.MpregNode;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.journal.JournalStatus;
+import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.queue.QueueEngine;

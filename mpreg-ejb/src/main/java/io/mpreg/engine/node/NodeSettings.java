@@ -2,7 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.engine.cache.CacheSettings;
 import io.mpreg.engine.gate.GateSettings;
-import io.mpreg.engine.journal.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngineSettings;

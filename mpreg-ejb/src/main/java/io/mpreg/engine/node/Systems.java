@@ -7,7 +7,7 @@ import io.mpreg.engine.cache.Trigger;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
-import io.mpreg.engine.journal.JournalStatus;
+import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;

@@ -3,7 +3,7 @@ package io.mpreg.engine.route;
 import io.mpreg.api.Priority;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicTable;
-import io.mpreg.engine.topic.TrieTable;
+import io.mpreg.engine.topic.table.TrieTable;
 import java.util.ArrayList;
 import java.util.List;
 

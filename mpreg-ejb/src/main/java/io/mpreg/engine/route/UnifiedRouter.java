@@ -7,7 +7,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TrieTable;
+import io.mpreg.engine.topic.table.TrieTable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public final class UnifiedRouter implements Router {
      * message that is on its way may still hold some.
      */
     public void letGo() {
-        table.letGo();
+        table.reclaim();
         cache.clear();
     }
 

@@ -14,7 +14,7 @@ public final class Deadlines {
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long MOST_SECONDS = Long.MAX_VALUE / 1_000 - 1;
+    private static final long MAX_SECONDS = Long.MAX_VALUE / 1_000 - 1;
 
     private Deadlines() {}
 
@@ -38,10 +38,10 @@ public final class Deadlines {
     /** The whole milliseconds of a duration; {@link #NEVER} for one that has more than fit. */
     public static long millis(Duration time) {
         long seconds = time.getSeconds();
-        if (seconds > MOST_SECONDS) {
+        if (seconds > MAX_SECONDS) {
             return NEVER;
         }
-        if (seconds < -MOST_SECONDS) {
+        if (seconds < -MAX_SECONDS) {
             return Long.MIN_VALUE;
         }
         return seconds * 1_000 + time.getNano() / NANOS_PER_MILLI;

@@ -1,5 +1,6 @@
 /**
- * The clock, timers and threads of a node, and their virtual twins. For the other engine packages.
+ * The clock, timers, threads and time-ordered ids of a node. Every system gets them injected, so
+ * tests can replace them. Start at {@link io.mpreg.engine.time.Platform}.
  */
 @NullMarked
 package io.mpreg.engine.time;

@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic;
 
+import io.mpreg.engine.topic.table.SlotTable;
 import java.util.SplittableRandom;
 
 /**
@@ -12,7 +13,7 @@ import java.util.SplittableRandom;
  *
  * <p><b>Threads.</b> Without state; the seed keeps others from choosing segments that collide.
  */
-final class SegmentKeys {
+public final class SegmentKeys {
 
     /** The characters that can be packed: all that the grammar allows below 128. */
     private static final String PLAIN =
@@ -32,9 +33,9 @@ final class SegmentKeys {
         }
     }
 
-    static final long STAR = DIGITS['*'];
-    static final long HASH = DIGITS['#'];
-    static final long SEED = new SplittableRandom().nextLong();
+    public static final long STAR = DIGITS['*'];
+    public static final long HASH = DIGITS['#'];
+    public static final long SEED = new SplittableRandom().nextLong();
 
     private SegmentKeys() {}
 
@@ -43,7 +44,7 @@ final class SegmentKeys {
      *
      * @return how many there are
      */
-    static int of(String text, long[] into) {
+    public static int of(String text, long[] into) {
         int length = text.length();
         int count = 0;
         int words = 0;
@@ -92,8 +93,8 @@ final class SegmentKeys {
     }
 
     /** The second key of the segment there, whose key is negative. */
-    static long second(String text, int from) {
-        int end = Segments.end(text, from);
+    public static long second(String text, int from) {
+        int end = SegmentMatcher.end(text, from);
         if (end - from > PACKED * 2) {
             return TEXT;
         }
@@ -109,7 +110,7 @@ final class SegmentKeys {
     }
 
     /** Writes the characters of a segment that its keys identify. */
-    static void append(long key, long second, StringBuilder to) {
+    public static void append(long key, long second, StringBuilder to) {
         if (key > 0) {
             unpack(key, to);
         } else {

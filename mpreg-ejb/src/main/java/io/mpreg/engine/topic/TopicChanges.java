@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic;
 
+import io.mpreg.engine.topic.table.SlotTable;
 import io.mpreg.wire.name.TopicGrammar;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -20,8 +21,8 @@ public final class TopicChanges {
 
     private static final int COUNTS = 1 << 12;
     private static final int DEPTH = 3;
-    private static final int REMEMBERED = 256;
-    private static final int CHECKED = 32;
+    private static final int HISTORY = 256;
+    private static final int MAX_CHECKED = 32;
 
     /** Where the counts are that matter to a topic, and what they were. */
     public static final class Mark {
@@ -37,13 +38,13 @@ public final class TopicChanges {
     private record Change(long number, TopicPattern pattern) {}
 
     private final AtomicLongArray counts = new AtomicLongArray(COUNTS);
-    private final AtomicReferenceArray<Change> changes = new AtomicReferenceArray<>(REMEMBERED);
+    private final AtomicReferenceArray<Change> changes = new AtomicReferenceArray<>(HISTORY);
     private final AtomicLong last = new AtomicLong();
 
     /** What is known about topics that the pattern matches holds no longer. */
     public void changed(TopicPattern pattern) {
         long number = last.incrementAndGet();
-        changes.set((int) (number % REMEMBERED), new Change(number, pattern));
+        changes.set((int) (number % HISTORY), new Change(number, pattern));
         long[] keys = new long[TopicGrammar.MAX_SEGMENTS];
         int segments = SegmentKeys.of(pattern.value(), keys);
         long hash = 0;
@@ -81,11 +82,11 @@ public final class TopicChanges {
     private boolean holds(Mark mark, TopicName topic, long sum) {
         long now = last.get();
         long from = mark.last + 1;
-        if (now - from >= CHECKED) {
+        if (now - from >= MAX_CHECKED) {
             return false;
         }
         for (long number = from; number <= now; number++) {
-            Change change = changes.get((int) (number % REMEMBERED));
+            Change change = changes.get((int) (number % HISTORY));
             if (change == null || change.number != number || change.pattern.matches(topic)) {
                 return false;
             }

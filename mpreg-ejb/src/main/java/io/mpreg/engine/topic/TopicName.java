@@ -47,7 +47,7 @@ public final class TopicName implements Comparable<TopicName> {
             if (keys[i] < 0) {
                 found[i] = SegmentKeys.second(value, from);
             }
-            from = Segments.end(value, from) + 1;
+            from = SegmentMatcher.end(value, from) + 1;
         }
         return found;
     }
@@ -78,22 +78,22 @@ public final class TopicName implements Comparable<TopicName> {
     }
 
     /** Whether the keys alone identify all segments. */
-    boolean isPlain() {
+    public boolean isPlain() {
         return seconds == null;
     }
 
     /** What {@link SegmentKeys} makes of a segment. */
-    long key(int segment) {
+    public long key(int segment) {
         return keys[segment];
     }
 
     /** The second key of a segment whose key is negative. */
-    long second(int segment) {
+    public long second(int segment) {
         return seconds == null ? SegmentKeys.TEXT : seconds[segment];
     }
 
     /** Where a segment begins in the text. */
-    int start(int segment) {
+    public int start(int segment) {
         int from = 0;
         for (int i = 0; i < segment; i++) {
             from = value.indexOf('.', from) + 1;

@@ -34,7 +34,7 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
      * patterns files them in the router.
      */
     public boolean matches(TopicName topic) {
-        return Segments.matches(value, topic.value());
+        return SegmentMatcher.matches(value, topic.value());
     }
 
     @Override

@@ -1,5 +1,6 @@
 /**
- * Topics, patterns of them, and the one engine that matches them. For the other engine packages.
+ * Topics, patterns and the rules that match them. Every system of the engine uses them. Start at
+ * {@link io.mpreg.engine.topic.TopicName}.
  */
 @NullMarked
 package io.mpreg.engine.topic;

@@ -14,7 +14,7 @@ import io.mpreg.engine.cache.EventRule;
 import io.mpreg.engine.cache.Invalidation;
 import io.mpreg.engine.cache.Trigger;
 import io.mpreg.engine.gate.GateSettings;
-import io.mpreg.engine.monitor.Level;
+import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
@@ -69,7 +69,7 @@ class NodeConfigurationTest {
         assertThat(configuration.node().rpc().maxParallel()).isEqualTo(7);
         assertThat(configuration.node().pubSub().blockTime()).isEqualTo(Duration.ofMillis(250));
         assertThat(configuration.node().monitor().levels())
-                .containsEntry(MpregSystem.RPC, Level.OFF);
+                .containsEntry(MpregSystem.RPC, MonitorLevel.OFF);
         assertThat(configuration.node().monitor().sampling())
                 .containsEntry(MpregSystem.QUEUE, 0.25);
         assertThat(configuration.node().cache().events())

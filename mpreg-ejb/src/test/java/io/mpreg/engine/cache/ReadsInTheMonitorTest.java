@@ -10,7 +10,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
-import io.mpreg.engine.monitor.Level;
+import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -97,7 +97,7 @@ class ReadsInTheMonitorTest {
     @Test
     void whoIsNotWatchedIsNotCounted() {
         NodeMonitor monitor =
-                monitor(MonitorSettings.defaults().level(MpregSystem.CACHE, Level.OFF));
+                monitor(MonitorSettings.defaults().level(MpregSystem.CACHE, MonitorLevel.OFF));
         try (CacheEngine engine = engine(monitor)) {
             CacheClient client = engine.client(context(), "r", Optional.of("order-1"));
             client.put("k", 1);

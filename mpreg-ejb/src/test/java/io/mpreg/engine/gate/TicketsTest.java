@@ -25,8 +25,8 @@ class TicketsTest {
         assertThat(ticket).hasSize(43).matches("[A-Za-z0-9_-]+");
         assertThat(tickets.redeem(ticket)).contains("ann");
         assertThat(tickets.redeem(ticket)).isEmpty();
-        assertThat(tickets.counted(Tickets.Fate.REDEEMED)).isEqualTo(1);
-        assertThat(tickets.counted(Tickets.Fate.REFUSED)).isEqualTo(1);
+        assertThat(tickets.counted(Tickets.Outcome.REDEEMED)).isEqualTo(1);
+        assertThat(tickets.counted(Tickets.Outcome.REFUSED)).isEqualTo(1);
     }
 
     @Test
@@ -37,7 +37,7 @@ class TicketsTest {
         time.advance(Duration.ofNanos(1));
         assertThat(tickets.redeem(ticket)).isEmpty();
         assertThat(tickets.redeem(later)).contains("bob");
-        assertThat(tickets.counted(Tickets.Fate.EXPIRED)).isEqualTo(1);
+        assertThat(tickets.counted(Tickets.Outcome.EXPIRED)).isEqualTo(1);
     }
 
     @Test
@@ -57,7 +57,7 @@ class TicketsTest {
         assertThatThrownBy(() -> tickets.issue("d"))
                 .isInstanceOf(MpregLimitException.class)
                 .hasMessageContaining("mpreg.transport.tickets");
-        assertThat(tickets.counted(Tickets.Fate.WITHHELD)).isEqualTo(1);
+        assertThat(tickets.counted(Tickets.Outcome.WITHHELD)).isEqualTo(1);
         tickets.redeem(third);
         tickets.issue("d");
         time.advance(LIFETIME);

@@ -9,7 +9,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.journal.JournalState;
+import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeIdentity;
 import io.mpreg.engine.node.NodeSettings;

@@ -3,6 +3,7 @@ package io.mpreg.engine.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.journal.spi.JournalStatus;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>{@code -Dmpreg.journal.rounds=n} does n times as much.
  */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class CrashTest {
 
     private static final int ROUNDS = Integer.getInteger("mpreg.journal.rounds", 1);
@@ -79,7 +80,7 @@ class CrashTest {
      */
     private long fail(long seed, long failure, boolean again) {
         Random random = new Random(seed);
-        Model model = new Model(random, Model.SMALL);
+        JournalModel model = new JournalModel(random, JournalModel.SMALL);
         SimDisk disk = new SimDisk();
         disk.failAt(failure);
         try {
@@ -125,7 +126,7 @@ class CrashTest {
     /** Crashes and fails again and again, also while recovering. */
     private void suffer(long seed, int lives) {
         Random random = new Random(seed);
-        Model model = new Model(random, Model.SMALL);
+        JournalModel model = new JournalModel(random, JournalModel.SMALL);
         SimDisk disk = new SimDisk();
         boolean power = true;
         for (int i = 0; i < lives; i++) {
@@ -151,7 +152,7 @@ class CrashTest {
     /** Works until the crash, and looks; returns how many operations there were. */
     private long run(long seed, long crash) {
         Random random = new Random(seed);
-        Model model = new Model(random, Model.SMALL);
+        JournalModel model = new JournalModel(random, JournalModel.SMALL);
         SimDisk disk = new SimDisk();
         disk.crashAt(crash);
         try {
@@ -176,7 +177,7 @@ class CrashTest {
     /** Crashes again and again, also while recovering. */
     private void live(long seed, int crashes) {
         Random random = new Random(seed);
-        Model model = new Model(random, Model.SMALL);
+        JournalModel model = new JournalModel(random, JournalModel.SMALL);
         SimDisk disk = new SimDisk();
         boolean power = true;
         for (int i = 0; i < crashes; i++) {
@@ -198,7 +199,7 @@ class CrashTest {
         model.check(power);
     }
 
-    private void count(Model model) {
+    private void count(JournalModel model) {
         JournalStatus status = model.journal().status();
         moved += status.moved();
         recycled += status.recycled();

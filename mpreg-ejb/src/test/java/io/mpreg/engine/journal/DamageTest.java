@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.spi.JournalSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -20,13 +22,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>{@code -Dmpreg.journal.rounds=n} does n times as much.
  */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class DamageTest {
 
     private static final int ROUNDS = Integer.getInteger("mpreg.journal.rounds", 1);
 
     /** Segments are always used again, so that there is always one that knows what was safe. */
-    private static final JournalSettings SETTINGS = Model.settings(64);
+    private static final JournalSettings SETTINGS = JournalModel.settings(64);
 
     private int refused;
     private int recovered;
@@ -100,7 +102,7 @@ class DamageTest {
     private void look(String what, int seed, SimDisk disk, boolean tail) {
         try {
             SimDisk before = disk.copy();
-            Model model = model(seed);
+            JournalModel model = model(seed);
             if (tail) {
                 model.comeBack();
             }
@@ -122,8 +124,8 @@ class DamageTest {
     }
 
     /** Whatever was confirmed is there, but for the end of a log whose end was destroyed. */
-    private static void checkRecovered(Model model, boolean tail) {
-        Set<Set<Long>> states = Model.states(model.events());
+    private static void checkRecovered(JournalModel model, boolean tail) {
+        Set<Set<Long>> states = JournalModel.states(model.events());
         Set<Long> shown = model.shown();
         if (tail) {
             assertThat(states).as("what was there at some time").contains(shown);
@@ -146,9 +148,9 @@ class DamageTest {
         assertThat(run(broken, "print")).isEqualTo(JournalCommand.DAMAGED);
         assertThat(run(broken, "repair")).isEqualTo(JournalCommand.DAMAGED);
         assertUnchanged(before, broken);
-        assertThat(run(broken, "repair", "--yes")).isEqualTo(JournalCommand.WELL);
-        assertThat(run(broken, "verify")).isEqualTo(JournalCommand.WELL);
-        Model model = model(seed);
+        assertThat(run(broken, "repair", "--yes")).isEqualTo(JournalCommand.OK);
+        assertThat(run(broken, "verify")).isEqualTo(JournalCommand.OK);
+        JournalModel model = model(seed);
         model.comeBack();
         model.open(broken);
         model.forgetTheRest();
@@ -172,7 +174,7 @@ class DamageTest {
 
     /** A journal in which everything is confirmed, closed or killed. */
     private static SimDisk journal(int seed, boolean close) {
-        Model model = new Model(new Random(seed), SETTINGS);
+        JournalModel model = new JournalModel(new Random(seed), SETTINGS);
         SimDisk disk = new SimDisk();
         fill(model, disk);
         if (close) {
@@ -182,13 +184,13 @@ class DamageTest {
     }
 
     /** What knows all about the journal of that seed. */
-    private static Model model(int seed) {
-        Model model = new Model(new Random(seed), SETTINGS);
+    private static JournalModel model(int seed) {
+        JournalModel model = new JournalModel(new Random(seed), SETTINGS);
         fill(model, new SimDisk());
         return model;
     }
 
-    private static void fill(Model model, SimDisk disk) {
+    private static void fill(JournalModel model, SimDisk disk) {
         model.allDurable();
         model.open(disk);
         model.work(disk, 250);

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.disk.NoSpace;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
@@ -28,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A full disk is full and has not failed, also where the space of a file that is there does not
  * count: file systems that copy on write, quotas, servers that tell only when they are forced.
  */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class FullDiskTest {
 
     private static final Duration LATER = Duration.ofSeconds(6);
@@ -67,7 +72,7 @@ class FullDiskTest {
         long[] positions = {append(1), append(2), append(3)};
         fill();
         for (long position : positions) {
-            journal.tryRelease(new long[] {position}, Level.DISK, done("release"));
+            journal.tryRelease(new long[] {position}, SyncLevel.DISK, done("release"));
             journal.drive();
             time.advance(LATER);
             journal.drive();
@@ -90,7 +95,7 @@ class FullDiskTest {
         append(1);
         fill();
         append(2);
-        journal.tryNote(1, new byte[4], Level.DISK, done("note"));
+        journal.tryNote(1, new byte[4], SyncLevel.DISK, done("note"));
         time.advance(LATER);
         journal.drive();
         assertThat(told).containsExactly("1 durable", "2 durable", "note durable");
@@ -125,7 +130,7 @@ class FullDiskTest {
     @Test
     void aFullDiskThatCopiesOnWriteDoesNotKeepANodeFromItsStart() {
         append(1);
-        journal.tryAppend(1, new byte[4], new byte[10], Level.OS, Done.IGNORED);
+        journal.tryAppend(1, new byte[4], new byte[10], SyncLevel.OS, AppendListener.IGNORED);
         journal.drive();
         fill();
         disk = disk.afterKill();
@@ -142,7 +147,7 @@ class FullDiskTest {
 
     @Test
     void withoutAnySpaceTheStartIsRefusedAsFull() {
-        journal.tryAppend(1, new byte[4], new byte[10], Level.OS, Done.IGNORED);
+        journal.tryAppend(1, new byte[4], new byte[10], SyncLevel.OS, AppendListener.IGNORED);
         journal.drive();
         disk = disk.afterKill();
         disk.copyOnWrite();
@@ -167,7 +172,7 @@ class FullDiskTest {
             for (int i = 0; i < 40; i++) {
                 long position = append(i);
                 journal.drive();
-                journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+                journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
                 journal.drive();
                 journal.drive();
                 journal.keep();
@@ -247,13 +252,14 @@ class FullDiskTest {
     private long append(int id) {
         byte[] header = ByteBuffer.allocate(4).putInt(id).array();
         long position =
-                journal.tryAppend(1, header, new byte[700], Level.DISK, done(Integer.toString(id)));
+                journal.tryAppend(
+                        1, header, new byte[700], SyncLevel.DISK, done(Integer.toString(id)));
         journal.drive();
         return position;
     }
 
-    private Done done(String what) {
-        return new Done() {
+    private AppendListener done(String what) {
+        return new AppendListener() {
             @Override
             public void onDurable(long position) {
                 told.add(what + " durable");
@@ -270,7 +276,7 @@ class FullDiskTest {
         shown.clear();
         return Journal.open(
                 disk,
-                Model.SMALL,
+                JournalModel.SMALL,
                 platform,
                 entry -> shown.add(entry.header().getInt(0)),
                 Relocation.NONE);

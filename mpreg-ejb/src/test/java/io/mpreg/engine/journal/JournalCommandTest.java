@@ -3,6 +3,12 @@ package io.mpreg.engine.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on a folder of the real disk. */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class JournalCommandTest {
 
     private static final String FIRST = SegmentHeader.name(1);
@@ -175,11 +181,16 @@ class JournalCommandTest {
             long dead = 0;
             for (int type = 5; type < 8; type++) {
                 long position =
-                        journal.append(type, new byte[4], new byte[8], Level.DISK, Done.IGNORED);
+                        journal.append(
+                                type,
+                                new byte[4],
+                                new byte[8],
+                                SyncLevel.DISK,
+                                AppendListener.IGNORED);
                 dead = type == 5 ? position : dead;
                 journal.drive();
             }
-            journal.release(new long[] {dead}, Level.DISK, Done.IGNORED);
+            journal.release(new long[] {dead}, SyncLevel.DISK, AppendListener.IGNORED);
         }
     }
 
@@ -187,9 +198,9 @@ class JournalCommandTest {
         return open(entry -> {});
     }
 
-    private Journal open(Replay replay) {
+    private Journal open(ReplayListener replay) {
         VirtualTime time = new VirtualTime();
         Platform platform = new Platform(time, time, Runnable::run, Thread::new);
-        return Journal.open(folder, Model.SMALL, platform, replay, Relocation.NONE);
+        return Journal.open(folder, JournalModel.SMALL, platform, replay, Relocation.NONE);
     }
 }

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.disk.FolderDisk;
+import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.io.IOException;
@@ -26,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The journal and its folder on the real disk: files that disappear, threads that are interrupted,
  * permissions.
  */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class JournalFolderTest {
 
     private static final Duration LATER = Duration.ofSeconds(1);
@@ -97,7 +104,7 @@ class JournalFolderTest {
         for (int i = 0; i <= last; i++) {
             long position = append(journal, i);
             if (i % 10 > 0) {
-                journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+                journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
             }
             journal.keep();
             assertThat(Thread.currentThread().isInterrupted()).isTrue();
@@ -128,8 +135,8 @@ class JournalFolderTest {
                         });
         for (int i = 0; i < 20; i++) {
             Journal journal =
-                    Journal.open(folder(), Model.SMALL, noted, this::show, Relocation.NONE);
-            journal.append(1, new byte[4], new byte[500], Level.DISK, Done.IGNORED);
+                    Journal.open(folder(), JournalModel.SMALL, noted, this::show, Relocation.NONE);
+            journal.append(1, new byte[4], new byte[500], SyncLevel.DISK, AppendListener.IGNORED);
             Thread.currentThread().interrupt();
             journal.close();
             assertThat(Thread.interrupted()).isTrue();
@@ -162,7 +169,7 @@ class JournalFolderTest {
         Journal journal = open();
         for (int i = 0; i < 100; i++) {
             long position = append(journal, i);
-            journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+            journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
             journal.drive();
             journal.keep();
         }
@@ -192,19 +199,23 @@ class JournalFolderTest {
     private Journal open() {
         try {
             return Journal.open(
-                    FolderDisk.made(folder()), Model.SMALL, platform, this::show, Relocation.NONE);
+                    FolderDisk.create(folder()),
+                    JournalModel.SMALL,
+                    platform,
+                    this::show,
+                    Relocation.NONE);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
     }
 
-    private void show(Entry entry) {
+    private void show(JournalRecord entry) {
         shown.add(entry.header().getInt(0));
     }
 
     private long append(Journal journal, int id) {
-        Done done =
-                new Done() {
+        AppendListener done =
+                new AppendListener() {
                     @Override
                     public void onDurable(long position) {
                         told.add(id + " durable");
@@ -216,7 +227,7 @@ class JournalFolderTest {
                     }
                 };
         byte[] header = ByteBuffer.allocate(4).putInt(id).array();
-        long position = journal.tryAppend(1, header, new byte[700], Level.DISK, done);
+        long position = journal.tryAppend(1, header, new byte[700], SyncLevel.DISK, done);
         journal.drive();
         return position;
     }

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
@@ -89,7 +96,7 @@ class JournalStressTest {
         try (Journal journal = open(entry -> {})) {
             Thread.currentThread().interrupt();
             Waiting waiting = new Waiting();
-            long position = journal.append(1, new byte[8], new byte[100], Level.DISK, waiting);
+            long position = journal.append(1, new byte[8], new byte[100], SyncLevel.DISK, waiting);
             journal.drive();
             assertThat(journal.read(position)).isPresent();
             assertThat(Thread.interrupted()).isTrue();
@@ -123,7 +130,10 @@ class JournalStressTest {
                 assertThat(id(journal.read(positions.get(other)))).isEqualTo(other);
                 if (random.nextInt(10) > 0 && mine.size() > 5) {
                     long dead = mine.remove(random.nextInt(mine.size()));
-                    journal.release(new long[] {positions.get(dead)}, Level.DISK, Done.IGNORED);
+                    journal.release(
+                            new long[] {positions.get(dead)},
+                            SyncLevel.DISK,
+                            AppendListener.IGNORED);
                 }
                 if (random.nextInt(4) == 0) {
                     journal.drive();
@@ -141,12 +151,12 @@ class JournalStressTest {
                         1,
                         header,
                         new byte[bytes],
-                        id % 7 == 0 ? Level.OS : Level.DISK,
-                        Done.IGNORED);
+                        id % 7 == 0 ? SyncLevel.OS : SyncLevel.DISK,
+                        AppendListener.IGNORED);
         positions.merge(id, position, Math::max);
     }
 
-    private Journal open(Replay replay) {
+    private Journal open(ReplayListener replay) {
         Platform platform =
                 new Platform(Clock.system(), new VirtualTime(), Runnable::run, Thread::new);
         return Journal.open(folder, settings, platform, replay, this::moved);
@@ -156,11 +166,11 @@ class JournalStressTest {
         positions.replaceAll((id, position) -> position == from ? to : position);
     }
 
-    private static long id(Optional<Entry> entry) {
+    private static long id(Optional<JournalRecord> entry) {
         return entry.orElseThrow().header().getLong(0);
     }
 
-    private static final class Waiting implements Done {
+    private static final class Waiting implements AppendListener {
         private final CountDownLatch latch = new CountDownLatch(1);
         private volatile Optional<MpregStorageException> failure = Optional.empty();
 

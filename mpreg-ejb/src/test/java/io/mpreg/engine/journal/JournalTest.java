@@ -8,6 +8,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.engine.journal.segment.RecordFormat;
+import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.nio.ByteBuffer;
@@ -26,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The journal on a simulated disk, step by step. */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class JournalTest {
 
     private final VirtualTime time = new VirtualTime();
@@ -35,7 +42,7 @@ class JournalTest {
     private final Map<Long, Long> moves = new LinkedHashMap<>();
     private final List<String> told = new ArrayList<>();
     private SimDisk disk = new SimDisk();
-    private JournalSettings settings = Model.SMALL;
+    private JournalSettings settings = JournalModel.SMALL;
     private Journal journal = open();
 
     @Test
@@ -55,7 +62,7 @@ class JournalTest {
     @Test
     void confirmsWhenForcedAndNotBefore() {
         append("disk");
-        journal.tryAppend(1, new byte[0], new byte[0], Level.OS, telling("os"));
+        journal.tryAppend(1, new byte[0], new byte[0], SyncLevel.OS, telling("os"));
         assertThat(told).isEmpty();
 
         assertThat(journal.drive()).isTrue();
@@ -67,7 +74,7 @@ class JournalTest {
 
     @Test
     void doesNotForceForTheWeakerLevel() {
-        journal.tryAppend(1, new byte[0], new byte[0], Level.OS, telling("os"));
+        journal.tryAppend(1, new byte[0], new byte[0], SyncLevel.OS, telling("os"));
         journal.drive();
 
         assertThat(told).containsExactly("os durable");
@@ -82,7 +89,7 @@ class JournalTest {
         journal.drive();
         assertThat(read(position)).hasSize(3000);
 
-        journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+        journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
 
         assertThat(journal.read(position)).isEmpty();
         assertThat(journal.read(position + 32)).isEmpty();
@@ -93,7 +100,7 @@ class JournalTest {
     void doesNotShowWhatWasReleased() {
         long a = append("a");
         append("b");
-        journal.tryRelease(new long[] {a, a, a + 32, 7L << 32}, Level.DISK, telling("release"));
+        journal.tryRelease(new long[] {a, a, a + 32, 7L << 32}, SyncLevel.DISK, telling("release"));
         journal.drive();
         assertThat(told).contains("release durable");
         assertThat(journal.status().liveRecords()).isEqualTo(1);
@@ -112,7 +119,7 @@ class JournalTest {
         disk = new SimDisk();
         journal = open();
         Arrays.setAll(all, i -> append("r" + i));
-        journal.tryRelease(all, Level.DISK, telling("release"));
+        journal.tryRelease(all, SyncLevel.DISK, telling("release"));
         journal.drive();
         assertThat(told).endsWith("release durable");
 
@@ -124,8 +131,8 @@ class JournalTest {
                         () ->
                                 journal.release(
                                         new long[Journal.MAX_RELEASE + 1],
-                                        Level.DISK,
-                                        Done.IGNORED))
+                                        SyncLevel.DISK,
+                                        AppendListener.IGNORED))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -133,7 +140,7 @@ class JournalTest {
     void usesDeadSegmentsAgain() {
         for (int i = 0; i < 200; i++) {
             long position = append("z".repeat(1000));
-            journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+            journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
             work();
         }
         assertThat(journal.status().recycled()).isGreaterThan(10);
@@ -148,7 +155,7 @@ class JournalTest {
             if (i % 10 == 0) {
                 kept.add(position);
             } else {
-                journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+                journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
             }
             work();
         }
@@ -158,7 +165,7 @@ class JournalTest {
             // The old positions are still understood.
             assertThat(read(kept.get(i))).endsWith("z" + i * 10);
         }
-        journal.tryRelease(new long[] {kept.get(0)}, Level.DISK, Done.IGNORED);
+        journal.tryRelease(new long[] {kept.get(0)}, SyncLevel.DISK, AppendListener.IGNORED);
         journal.drive();
 
         reopen();
@@ -213,7 +220,8 @@ class JournalTest {
         settings = settings.sizes(12288, 0);
         reopen();
         for (int i = 0; i < 60; i++) {
-            journal.tryRelease(new long[] {append("r".repeat(900))}, Level.DISK, Done.IGNORED);
+            journal.tryRelease(
+                    new long[] {append("r".repeat(900))}, SyncLevel.DISK, AppendListener.IGNORED);
             work();
         }
         reopen();
@@ -232,7 +240,7 @@ class JournalTest {
                 .hasFieldOrPropertyWithValue("code", ErrorCode.STORAGE_FULL);
 
         for (long position : all) {
-            journal.tryRelease(new long[] {position}, Level.DISK, telling("release"));
+            journal.tryRelease(new long[] {position}, SyncLevel.DISK, telling("release"));
             journal.drive();
         }
         assertThat(told).contains("release durable").noneMatch(each -> each.contains("failed"));
@@ -251,7 +259,8 @@ class JournalTest {
         List<Long> all = fill();
         long first = all.remove(0);
         for (int i = 0; i < all.size(); i += 1 + i % 2) {
-            journal.tryRelease(new long[] {now(all.get(i))}, Level.DISK, Done.IGNORED);
+            journal.tryRelease(
+                    new long[] {now(all.get(i))}, SyncLevel.DISK, AppendListener.IGNORED);
             work();
         }
         assertThat(journal.status().moved()).isPositive();
@@ -348,10 +357,11 @@ class JournalTest {
     void readsDamageLoudly() {
         long position = append("x".repeat(100));
         journal.drive();
-        disk.bytes(SegmentHeader.name(1))[Format.offset(position) + 60] ^= 4;
+        disk.bytes(SegmentHeader.name(1))[RecordFormat.offset(position) + 60] ^= 4;
         assertThatThrownBy(() -> journal.read(position))
                 .hasFieldOrPropertyWithValue("code", ErrorCode.STORAGE_CORRUPT)
-                .hasMessageContaining(SegmentHeader.name(1) + " at " + Format.offset(position));
+                .hasMessageContaining(
+                        SegmentHeader.name(1) + " at " + RecordFormat.offset(position));
     }
 
     @Test
@@ -363,7 +373,8 @@ class JournalTest {
             append("first");
             journal.drive();
             for (String each : List.of("lost 1", "lost 2", "lost 3")) {
-                journal.tryAppend(0, new byte[0], bytes(each), Level.OS, Done.IGNORED);
+                journal.tryAppend(
+                        0, new byte[0], bytes(each), SyncLevel.OS, AppendListener.IGNORED);
                 journal.drive();
             }
             disk = disk.afterPowerLoss(new Random(seed));
@@ -386,10 +397,10 @@ class JournalTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Level.class)
-    void aListenerMayAppendAndItsFailureDoesNoHarm(Level level) {
-        Done appending =
-                new Done() {
+    @EnumSource(SyncLevel.class)
+    void aListenerMayAppendAndItsFailureDoesNoHarm(SyncLevel level) {
+        AppendListener appending =
+                new AppendListener() {
                     @Override
                     public void onDurable(long position) {
                         append("from the listener");
@@ -434,15 +445,15 @@ class JournalTest {
     }
 
     private long append(String text) {
-        return journal.tryAppend(7, new byte[] {1}, bytes(text), Level.DISK, telling(text));
+        return journal.tryAppend(7, new byte[] {1}, bytes(text), SyncLevel.DISK, telling(text));
     }
 
     private String read(long position) {
         return text(journal.read(position).orElseThrow());
     }
 
-    private Done telling(String what) {
-        return new Done() {
+    private AppendListener telling(String what) {
+        return new AppendListener() {
             @Override
             public void onDurable(long position) {
                 told.add(what + " durable");
@@ -475,7 +486,7 @@ class JournalTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String text(Entry entry) {
+    private static String text(JournalRecord entry) {
         return StandardCharsets.UTF_8.decode(entry.body().duplicate()).toString();
     }
 }

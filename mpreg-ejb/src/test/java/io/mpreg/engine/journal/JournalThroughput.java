@@ -1,6 +1,12 @@
 package io.mpreg.engine.journal;
 
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
@@ -76,11 +82,11 @@ public final class JournalThroughput {
     private static long[] appends(Journal journal, int times, boolean drive) {
         Thread caller = Thread.currentThread();
         AtomicLong safe = new AtomicLong();
-        Done done = done(() -> signal(safe, caller));
+        AppendListener done = done(() -> signal(safe, caller));
         long[] took = new long[times];
         for (int i = 0; i < times; i++) {
             long start = System.nanoTime();
-            journal.append(1, HEADER, BODY, Level.DISK, done);
+            journal.append(1, HEADER, BODY, SyncLevel.DISK, done);
             if (drive) {
                 journal.drive();
             }
@@ -113,7 +119,7 @@ public final class JournalThroughput {
                                                 1,
                                                 HEADER,
                                                 BODY,
-                                                Level.DISK,
+                                                SyncLevel.DISK,
                                                 new Releasing(journal, window, released));
                                     }
                                 });
@@ -140,7 +146,7 @@ public final class JournalThroughput {
             Semaphore window = new Semaphore(4096);
             for (int i = 0; i < records; i++) {
                 window.acquire();
-                journal.append(1, HEADER, BODY, Level.DISK, done(window::release));
+                journal.append(1, HEADER, BODY, SyncLevel.DISK, done(window::release));
             }
             window.acquire(4096);
         }
@@ -156,7 +162,7 @@ public final class JournalThroughput {
         return open(folder, entry -> {});
     }
 
-    private static Journal open(Path folder, Replay replay) {
+    private static Journal open(Path folder, ReplayListener replay) {
         Platform platform =
                 new Platform(Clock.system(), new VirtualTime(), Runnable::run, Thread::new);
         return Journal.open(folder, JournalSettings.defaults(), platform, replay, Relocation.NONE);
@@ -178,8 +184,8 @@ public final class JournalThroughput {
         }
     }
 
-    private static Done done(Runnable durable) {
-        return new Done() {
+    private static AppendListener done(Runnable durable) {
+        return new AppendListener() {
             @Override
             public void onDurable(long position) {
                 durable.run();
@@ -194,10 +200,10 @@ public final class JournalThroughput {
 
     /** Releases what became durable, as a consumer would. */
     private record Releasing(Journal journal, Semaphore window, AtomicLong released)
-            implements Done {
+            implements AppendListener {
         @Override
         public void onDurable(long position) {
-            journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+            journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
             released.incrementAndGet();
             window.release();
         }

@@ -2,6 +2,11 @@ package io.mpreg.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.journal.segment.RecordFormat;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.nio.ByteBuffer;
@@ -12,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a record that stays does to a journal through which others only pass. */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class LongLivedRecordTest {
 
     private static final int SEGMENT = 16 << 10;
@@ -87,12 +92,18 @@ class LongLivedRecordTest {
             byte[] body = new byte[30 * BODY];
             random.nextBytes(body);
             // A head of some kind at every place where one could begin.
-            for (int at = 0; at + Format.HEAD <= body.length; at += Format.ALIGN) {
+            for (int at = 0; at + RecordFormat.HEAD <= body.length; at += RecordFormat.ALIGN) {
                 ByteBuffer.wrap(body).putInt(at, 1 + random.nextInt(3 << 20));
                 body[at + 8] &= 0x7F;
                 body[at + 16] = (byte) (1 + random.nextInt(5));
             }
-            release(journal.tryAppend(1, new byte[Format.ALIGN], body, Level.DISK, Done.IGNORED));
+            release(
+                    journal.tryAppend(
+                            1,
+                            new byte[RecordFormat.ALIGN],
+                            body,
+                            SyncLevel.DISK,
+                            AppendListener.IGNORED));
             work();
         }
         journal.close();
@@ -105,11 +116,11 @@ class LongLivedRecordTest {
 
     private long append(long id) {
         byte[] header = ByteBuffer.allocate(8).putLong(id).array();
-        return journal.tryAppend(1, header, new byte[BODY], Level.DISK, Done.IGNORED);
+        return journal.tryAppend(1, header, new byte[BODY], SyncLevel.DISK, AppendListener.IGNORED);
     }
 
     private void release(long position) {
-        journal.tryRelease(new long[] {position}, Level.DISK, Done.IGNORED);
+        journal.tryRelease(new long[] {position}, SyncLevel.DISK, AppendListener.IGNORED);
     }
 
     private void work() {

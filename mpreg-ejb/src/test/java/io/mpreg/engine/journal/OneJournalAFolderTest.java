@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.io.File;
@@ -44,7 +47,7 @@ class OneJournalAFolderTest {
             assertThat(otherProcess()).isEqualTo(JournalCommand.UNREADABLE);
             assertThat(journal.status().state()).isEqualTo(JournalState.OK);
         }
-        assertThat(otherProcess()).isEqualTo(JournalCommand.WELL);
+        assertThat(otherProcess()).isEqualTo(JournalCommand.OK);
         open(folder).close();
     }
 
@@ -101,7 +104,7 @@ class OneJournalAFolderTest {
             assertThat(otherProcess()).isEqualTo(JournalCommand.UNREADABLE);
         }
         open(folder).close();
-        assertThat(otherProcess()).isEqualTo(JournalCommand.WELL);
+        assertThat(otherProcess()).isEqualTo(JournalCommand.OK);
     }
 
     private void assertRefused(Path path) {

@@ -2,6 +2,12 @@ package io.mpreg.engine.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.journal.log.JournalReader;
+import io.mpreg.engine.journal.segment.RecordFormat;
+import io.mpreg.engine.journal.segment.SegmentHeader;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.nio.ByteBuffer;
@@ -17,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Records that are read together, on a simulated disk. */
-@ExtendWith(Quiet.class)
+@ExtendWith(QuietJournalLog.class)
 class ReadTogetherTest {
 
     private static final int SEEDS = 40 * Integer.getInteger("mpreg.journal.rounds", 1);
@@ -64,7 +70,7 @@ class ReadTogetherTest {
 
     @Test
     void readsNothingInVainForThoseThatLieAlone() {
-        append(new Random(1), 4, Reader.NEAR + 1_000, Reader.NEAR);
+        append(new Random(1), 4, JournalReader.NEAR + 1_000, JournalReader.NEAR);
         journal.drive();
         long before = disk.reads();
 
@@ -79,7 +85,7 @@ class ReadTogetherTest {
         journal.drive();
         long bad = Collections.min(places.keySet()) + 4;
         String file = SegmentHeader.name(Journal.segment(places.get(bad)));
-        disk.bytes(file)[Format.offset(places.get(bad)) + 40] ^= 1;
+        disk.bytes(file)[RecordFormat.offset(places.get(bad)) + 40] ^= 1;
 
         assertThat(readTogether(List.copyOf(places.keySet()), () -> {}))
                 .hasSize(9)
@@ -118,7 +124,7 @@ class ReadTogetherTest {
         append(new Random(1), 10, 500);
         journal.drive();
         List<Long> ids = List.copyOf(places.keySet());
-        assertThat(depth(ids, 0)).isEqualTo(Reader.BLOCKS);
+        assertThat(depth(ids, 0)).isEqualTo(JournalReader.BLOCKS);
         assertThat(readTogether(ids, () -> {})).hasSize(10);
     }
 
@@ -203,7 +209,8 @@ class ReadTogetherTest {
             random.nextBytes(body);
             bodies.put(id, body);
             byte[] header = ByteBuffer.allocate(8).putLong(id).array();
-            places.put(id, journal.tryAppend(1, header, body, Level.DISK, Done.IGNORED));
+            places.put(
+                    id, journal.tryAppend(1, header, body, SyncLevel.DISK, AppendListener.IGNORED));
         }
     }
 
@@ -211,7 +218,7 @@ class ReadTogetherTest {
         Long place = places.remove(id);
         if (place != null) {
             dead.add(id);
-            journal.tryRelease(new long[] {place}, Level.DISK, Done.IGNORED);
+            journal.tryRelease(new long[] {place}, SyncLevel.DISK, AppendListener.IGNORED);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mpreg.engine.journal;
 
+import io.mpreg.engine.journal.disk.Disk;
+import io.mpreg.engine.journal.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package io.mpreg.engine.journal;
 
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.time.Platform;
 import java.util.Random;
@@ -22,7 +26,7 @@ public final class SimJournal {
         return new JournalStore(this::open, platform);
     }
 
-    private Journal open(Replay replay, Relocation relocation) {
+    private Journal open(ReplayListener replay, Relocation relocation) {
         JournalSettings settings = JournalSettings.defaults().sizes(SEGMENT, 0).compaction(0.6, 3);
         journal = Journal.open(disk, settings, platform, replay, relocation);
         return journal;

@@ -36,12 +36,12 @@ class EventRingStressTest {
         for (Thread thread : writers) {
             thread.join();
         }
-        List<Noted> last = ring.select(event -> true);
+        List<RecordedEvent> last = ring.select(event -> true);
         check(last);
         // A writer that finds another at work in its slot takes the next number.
         assertThat(ring.total()).isGreaterThanOrEqualTo((long) WRITERS * EVENTS);
         assertThat(last).hasSize(1_000);
-        assertThat(ring.bytes()).isEqualTo(last.stream().mapToLong(Noted::bytes).sum());
+        assertThat(ring.bytes()).isEqualTo(last.stream().mapToLong(RecordedEvent::bytes).sum());
     }
 
     @Test
@@ -62,7 +62,7 @@ class EventRingStressTest {
         for (Thread thread : writers) {
             thread.join();
         }
-        List<Noted> last = ring.select(event -> true);
+        List<RecordedEvent> last = ring.select(event -> true);
         check(last);
         assertThat(last).hasSizeBetween(1, 1_000);
         assertThat(last.get(0).sequence()).isGreaterThanOrEqualTo(ring.total() - 1_000);
@@ -95,10 +95,10 @@ class EventRingStressTest {
         }
     }
 
-    private static void check(List<Noted> events) {
+    private static void check(List<RecordedEvent> events) {
         Map<String, Long> before = new HashMap<>();
         long sequence = -1;
-        for (Noted noted : events) {
+        for (RecordedEvent noted : events) {
             Event event = noted.event();
             String id = event.trackingId().toString();
             assertThat(event.details().getOrDefault("id", id)).isEqualTo(id);

@@ -37,7 +37,7 @@ class NodeMonitorTest {
     void aSystemThatIsNotWatchedIsUnavailable() {
         MonitorSettings off = MonitorSettings.defaults();
         for (MpregSystem system : MpregSystem.values()) {
-            off = off.level(system, Level.OFF);
+            off = off.level(system, MonitorLevel.OFF);
         }
         HealthReport health = monitor(off).client().health();
         assertThat(health.status()).isEqualTo(HealthStatus.UNAVAILABLE);
@@ -52,18 +52,20 @@ class NodeMonitorTest {
             double errors = random.nextDouble();
             double p95 = random.nextDouble() * 10_000;
             double score = 1 - .6 * errors - .4 * Math.min(p95 / 5000, 1);
-            assertThat(Health.score(errors, p95))
+            assertThat(HealthCalculator.score(errors, p95))
                     .as("seed %d", seed)
                     .isCloseTo(score, within(1e-9));
-            assertThat(Health.status(score))
+            assertThat(HealthCalculator.status(score))
                     .as("seed %d", seed)
                     .isEqualTo(
                             score >= .8
                                     ? HealthStatus.HEALTHY
                                     : score >= .6 ? HealthStatus.DEGRADED : HealthStatus.CRITICAL);
         }
-        assertThat(Health.status(Health.score(0, 5000))).isEqualTo(HealthStatus.DEGRADED);
-        assertThat(Health.status(Health.score(0, 2500))).isEqualTo(HealthStatus.HEALTHY);
+        assertThat(HealthCalculator.status(HealthCalculator.score(0, 5000)))
+                .isEqualTo(HealthStatus.DEGRADED);
+        assertThat(HealthCalculator.status(HealthCalculator.score(0, 2500)))
+                .isEqualTo(HealthStatus.HEALTHY);
     }
 
     @Test
@@ -132,8 +134,8 @@ class NodeMonitorTest {
         NodeMonitor monitor =
                 monitor(
                         MonitorSettings.defaults()
-                                .level(MpregSystem.CACHE, Level.OFF)
-                                .level(MpregSystem.QUEUE, Level.ERRORS)
+                                .level(MpregSystem.CACHE, MonitorLevel.OFF)
+                                .level(MpregSystem.QUEUE, MonitorLevel.ERRORS)
                                 .sampling(MpregSystem.RPC, .5));
         assertThat(monitor.watches(MpregSystem.CACHE)).isFalse();
         monitor.record(event(MpregSystem.CACHE, true, 0));

@@ -15,7 +15,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
-import io.mpreg.engine.journal.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.route.UnifiedRouter;

@@ -7,7 +7,7 @@ import io.mpreg.bench.queue.EngineNode;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Servers;
-import io.mpreg.engine.monitor.Level;
+import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.monitor.MonitorSettings;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ public final class MonitorCostWorkload implements Workload {
     private static MonitorSettings nothing() {
         MonitorSettings settings = MonitorSettings.defaults();
         for (MpregSystem system : MpregSystem.values()) {
-            settings = settings.level(system, Level.OFF);
+            settings = settings.level(system, MonitorLevel.OFF);
         }
         return settings;
     }

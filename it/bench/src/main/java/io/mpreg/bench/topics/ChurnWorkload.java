@@ -6,7 +6,7 @@ import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TrieTable;
+import io.mpreg.engine.topic.table.TrieTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

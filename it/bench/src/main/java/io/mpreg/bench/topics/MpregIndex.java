@@ -2,7 +2,7 @@ package io.mpreg.bench.topics;
 
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TrieTable;
+import io.mpreg.engine.topic.table.TrieTable;
 import java.util.function.Consumer;
 
 /** MPREG's own table. */

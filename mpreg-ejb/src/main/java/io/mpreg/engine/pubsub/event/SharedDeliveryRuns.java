@@ -45,7 +45,7 @@ public final class SharedDeliveryRuns {
             return false;
         }
         for (int i = 0; i < count; i++) {
-            if (!before.tells(i, batch.get(from + i).id(), now)) {
+            if (!before.isAbout(i, batch.get(from + i).id(), now)) {
                 return false;
             }
         }

@@ -5,12 +5,12 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.journal.Done;
-import io.mpreg.engine.journal.Entry;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.JournalSettings;
-import io.mpreg.engine.journal.JournalStatus;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
@@ -41,7 +41,7 @@ public final class JournalDurables implements DurableStore {
     private static final int NAME = 1;
     private static final int MESSAGE = 2;
 
-    private final Level level;
+    private final SyncLevel level;
     private final Journal journal;
     private final ReleaseBatcher releases;
     private final Object lock = new Object();
@@ -67,7 +67,8 @@ public final class JournalDurables implements DurableStore {
      * @throws io.mpreg.api.MpregStorageException if the folder cannot be used, or holds what was
      *     never written so
      */
-    public JournalDurables(Path folder, JournalSettings settings, Level level, Platform platform) {
+    public JournalDurables(
+            Path folder, JournalSettings settings, SyncLevel level, Platform platform) {
         this.level = level;
         this.journal = Journal.open(folder, settings, platform, this::found, this::moved);
         this.releases = new ReleaseBatcher(journal, level, platform);
@@ -116,7 +117,7 @@ public final class JournalDurables implements DurableStore {
     public void define(String name, SubscriptionSpec spec) {
         byte[] header = DurableNameFormat.header(name, spec);
         // Without the lock, since this may wait for room and publishers must not.
-        long position = journal.append(NAME, header, new byte[0], level, Done.IGNORED);
+        long position = journal.append(NAME, header, new byte[0], level, AppendListener.IGNORED);
         DurableRecord saved = new DurableRecord(this, name, position, 0);
         synchronized (lock) {
             checkOpen();
@@ -131,7 +132,7 @@ public final class JournalDurables implements DurableStore {
         byte[] body = message.payload().bytes();
         synchronized (lock) {
             checkOpen();
-            long position = journal.tryAppend(MESSAGE, header, body, level, Done.IGNORED);
+            long position = journal.tryAppend(MESSAGE, header, body, level, AppendListener.IGNORED);
             return appended(name, position, body);
         }
     }
@@ -147,7 +148,7 @@ public final class JournalDurables implements DurableStore {
         }
         try {
             long position =
-                    journal.append(MESSAGE, header, body, Level.DISK, new Confirmation(saved));
+                    journal.append(MESSAGE, header, body, SyncLevel.DISK, new Confirmation(saved));
             synchronized (lock) {
                 Long moved;
                 while ((moved = earlyMoves.remove(position)) != null) {
@@ -219,7 +220,7 @@ public final class JournalDurables implements DurableStore {
         long position;
         do {
             position = record.position();
-            Optional<Entry> entry = journal.read(position);
+            Optional<JournalRecord> entry = journal.read(position);
             if (entry.isPresent()) {
                 return DurableMessageFormat.read(entry.get().header(), entry.get().body())
                         .message()
@@ -241,7 +242,7 @@ public final class JournalDurables implements DurableStore {
         }
     }
 
-    private void found(Entry entry) {
+    private void found(JournalRecord entry) {
         Recovered each;
         if (entry.type() == NAME) {
             DurableNameFormat.Stored stored = DurableNameFormat.read(entry.header());
@@ -288,7 +289,7 @@ public final class JournalDurables implements DurableStore {
     }
 
     /** Completes when a record is safe. */
-    private record Confirmation(CompletableFuture<Void> saved) implements Done {
+    private record Confirmation(CompletableFuture<Void> saved) implements AppendListener {
         @Override
         public void onDurable(long position) {
             saved.complete(null);

@@ -4,9 +4,9 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.journal.JournalSettings;
-import io.mpreg.engine.journal.JournalStatus;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
@@ -55,7 +55,7 @@ public final class LazyDurables implements DurableStore {
         if (durability == Durability.MEMORY) {
             return DurableStore.NONE;
         }
-        Level level = durability == Durability.DISK ? Level.DISK : Level.OS;
+        SyncLevel level = durability == Durability.DISK ? SyncLevel.DISK : SyncLevel.OS;
         Platform dated = platform.with(ids.clock());
         return new LazyDurables(
                 folder,

@@ -1,9 +1,9 @@
 package io.mpreg.engine.pubsub.store;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.journal.Done;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class ReleaseBatcher {
     private static final Duration DELAY = Duration.ofMillis(50);
 
     private final Journal journal;
-    private final Level level;
+    private final SyncLevel level;
     private final Platform platform;
     private final Object lock = new Object();
 
@@ -30,7 +30,7 @@ final class ReleaseBatcher {
     private List<DurableRecord> waiting = new ArrayList<>();
     private boolean timed;
 
-    ReleaseBatcher(Journal journal, Level level, Platform platform) {
+    ReleaseBatcher(Journal journal, SyncLevel level, Platform platform) {
         this.journal = journal;
         this.level = level;
         this.platform = platform;
@@ -56,7 +56,7 @@ final class ReleaseBatcher {
     void flush() {
         for (List<DurableRecord> some = next(); !some.isEmpty(); some = next()) {
             try {
-                journal.tryRelease(positions(some), level, Done.IGNORED);
+                journal.tryRelease(positions(some), level, AppendListener.IGNORED);
             } catch (MpregException e) {
                 // The journal is full of work, failed or closed; its status says so.
                 synchronized (lock) {
@@ -70,7 +70,7 @@ final class ReleaseBatcher {
     /** Releases what has come together, waiting for room. */
     void finish() {
         for (List<DurableRecord> some = next(); !some.isEmpty(); some = next()) {
-            journal.release(positions(some), level, Done.IGNORED);
+            journal.release(positions(some), level, AppendListener.IGNORED);
         }
     }
 

@@ -4,14 +4,14 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.Done;
-import io.mpreg.engine.journal.Entry;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.JournalSettings;
-import io.mpreg.engine.journal.JournalStatus;
-import io.mpreg.engine.journal.Level;
-import io.mpreg.engine.journal.Relocation;
-import io.mpreg.engine.journal.Replay;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.Burial;
 import io.mpreg.engine.queue.Content;
 import io.mpreg.engine.queue.QueueStore;
@@ -99,7 +99,7 @@ public final class JournalStore implements QueueStore {
     public interface Opener {
 
         /** Opens it, and presents its records. */
-        Journal open(Replay replay, Relocation relocation);
+        Journal open(ReplayListener replay, Relocation relocation);
     }
 
     /** The journal at this moment; empty before it was opened. */
@@ -116,7 +116,7 @@ public final class JournalStore implements QueueStore {
     public void recover(Recovery recovery) {
         Replayed replayed = new Replayed();
         Journal journal = opener.open(replayed, moves::put);
-        journal.telling(telling);
+        journal.notifyWithin(telling);
         work = new Work(journal, moves, platform);
         long before = replayed.latest(journal.latest());
         latest.accept(before);
@@ -128,7 +128,8 @@ public final class JournalStore implements QueueStore {
     public void save(StoredQueue queue) {
         Journal journal = work().journal;
         Written written = new Written();
-        long position = journal.append(QUEUE, QueueForm.write(queue), NOTHING, Level.DISK, written);
+        long position =
+                journal.append(QUEUE, QueueForm.write(queue), NOTHING, SyncLevel.DISK, written);
         journal.drive();
         written.await();
         Long before;
@@ -163,7 +164,8 @@ public final class JournalStore implements QueueStore {
         byte[] body = message.content().payload().bytes();
         Journal journal = work().journal;
         if (level == Durability.MEMORY) {
-            long position = journal.append(MESSAGE, header, body, Level.OS, Done.IGNORED);
+            long position =
+                    journal.append(MESSAGE, header, body, SyncLevel.OS, AppendListener.IGNORED);
             progress.reached(position, Durability.MEMORY);
         } else {
             journal.append(MESSAGE, header, body, safe(level), new Told(level, progress));
@@ -187,13 +189,13 @@ public final class JournalStore implements QueueStore {
         return MessageForm.header(message, replaced);
     }
 
-    private static Level safe(Durability level) {
-        return level == Durability.DISK ? Level.DISK : Level.OS;
+    private static SyncLevel safe(Durability level) {
+        return level == Durability.DISK ? SyncLevel.DISK : SyncLevel.OS;
     }
 
     @Override
     public Content read(long ref) {
-        Entry entry =
+        JournalRecord entry =
                 work().journal
                         .read(moves.resolve(ref))
                         .orElseThrow(
@@ -216,7 +218,7 @@ public final class JournalStore implements QueueStore {
     }
 
     /* What cannot be understood is told to who asks for it alone. */
-    private static @Nullable Content contentOrNull(Entry entry) {
+    private static @Nullable Content contentOrNull(JournalRecord entry) {
         try {
             return MessageForm.content(entry.header(), entry.body());
         } catch (RuntimeException e) {
@@ -296,8 +298,8 @@ public final class JournalStore implements QueueStore {
             this.moves = moves;
             this.states = new States(this, moves, platform);
             this.marks = new Marks(this, journal, platform);
-            this.onDisk = new Releases(journal, marks, Level.DISK, platform);
-            this.written = new Releases(journal, marks, Level.OS, platform);
+            this.onDisk = new Releases(journal, marks, SyncLevel.DISK, platform);
+            this.written = new Releases(journal, marks, SyncLevel.OS, platform);
         }
 
         /** Releases a record, and another one where it is not 0. */
@@ -326,7 +328,7 @@ public final class JournalStore implements QueueStore {
     }
 
     /** Passes on what became of an append. */
-    static final class Told implements Done {
+    static final class Told implements AppendListener {
         private final Durability level;
         private final Progress progress;
 

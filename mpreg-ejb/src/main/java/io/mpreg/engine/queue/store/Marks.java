@@ -1,9 +1,9 @@
 package io.mpreg.engine.queue.store;
 
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.Done;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.QueueStore.Progress;
 import io.mpreg.engine.queue.StoredMark;
 import io.mpreg.engine.time.Platform;
@@ -54,12 +54,13 @@ final class Marks {
      *
      * @throws io.mpreg.api.MpregException if the journal does not take them
      */
-    void write(List<StoredMark> marks, Level level) {
+    void write(List<StoredMark> marks, SyncLevel level) {
         long until = marks.stream().mapToLong(StoredMark::until).max().orElse(0);
         List<byte[]> forms = MarkForm.write(marks);
         for (byte[] form : forms) {
             long position =
-                    journal.tryAppend(JournalStore.MARKS, form, NOTHING, level, Done.IGNORED);
+                    journal.tryAppend(
+                            JournalStore.MARKS, form, NOTHING, level, AppendListener.IGNORED);
             keep(position, marks.size() / forms.size() + 1, until);
         }
     }

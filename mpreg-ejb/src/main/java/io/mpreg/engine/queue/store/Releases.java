@@ -4,9 +4,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.Done;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.QueueStore.Progress;
 import io.mpreg.engine.queue.StoredMark;
 import io.mpreg.engine.time.Platform;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads, the journal's included: it never waits.
  */
-final class Releases implements Done {
+final class Releases implements AppendListener {
 
     private static final Logger LOG = System.getLogger(Releases.class.getName());
     private static final String LOST =
@@ -36,7 +36,7 @@ final class Releases implements Done {
 
     private final Journal journal;
     private final Marks marks;
-    private final Level level;
+    private final SyncLevel level;
     private final Platform platform;
     private final Durability durability;
     private final Object lock = new Object();
@@ -49,12 +49,12 @@ final class Releases implements Done {
     private Waiting[] batch = NONE;
     private boolean unmarked;
 
-    Releases(Journal journal, Marks marks, Level level, Platform platform) {
+    Releases(Journal journal, Marks marks, SyncLevel level, Platform platform) {
         this.journal = journal;
         this.marks = marks;
         this.level = level;
         this.platform = platform;
-        this.durability = level == Level.DISK ? Durability.DISK : Durability.OS;
+        this.durability = level == SyncLevel.DISK ? Durability.DISK : Durability.OS;
     }
 
     /**

@@ -3,9 +3,9 @@ package io.mpreg.engine.queue.store;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.Entry;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.Replay;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.queue.CopyStates;
 import io.mpreg.engine.queue.QueueStore;
 import io.mpreg.engine.queue.QueueStore.Progress;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Collects what a journal presents, and presents it in order. Used by one thread. */
-final class Replayed implements Replay {
+final class Replayed implements ReplayListener {
 
     private final Map<Integer, Definition> queues = new HashMap<>();
     private final Map<Long, Known> states = new HashMap<>();
@@ -31,7 +31,7 @@ final class Replayed implements Replay {
     private long latest;
 
     @Override
-    public void record(Entry entry) {
+    public void record(JournalRecord entry) {
         switch (entry.type()) {
             case JournalStore.QUEUE -> {
                 StoredQueue queue = QueueForm.read(entry.header());

@@ -4,9 +4,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.Done;
-import io.mpreg.engine.journal.Entry;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.CopyStates;
 import io.mpreg.engine.queue.QueueStore.Progress;
 import io.mpreg.engine.time.Platform;
@@ -59,7 +59,7 @@ final class States {
             synchronized (byRef) {
                 State state = byRef.get(ref);
                 if (state == null) {
-                    Optional<Entry> message = work.journal.read(moves.resolve(ref));
+                    Optional<JournalRecord> message = work.journal.read(moves.resolve(ref));
                     if (message.isEmpty()) {
                         // Finished by somebody else in the meantime.
                         progress.reached(ref, level);
@@ -92,7 +92,7 @@ final class States {
     /* Under the lock. */
     private void write(State state, Durability level, List<Progress> told) {
         byte[] record = StateForm.write(state.sequence, state.states);
-        Level safe = level == Durability.DISK ? Level.DISK : Level.OS;
+        SyncLevel safe = level == Durability.DISK ? SyncLevel.DISK : SyncLevel.OS;
         Replacing done = new Replacing(state, level, told);
         state.position = work.journal.tryNote(JournalStore.STATE, record, safe, done);
         state.next = new ArrayList<>(0);
@@ -186,7 +186,7 @@ final class States {
     }
 
     /** Releases the record before when the new one is safe. */
-    private final class Replacing implements Done {
+    private final class Replacing implements AppendListener {
         private final State state;
         private final long before;
         private final Durability level;

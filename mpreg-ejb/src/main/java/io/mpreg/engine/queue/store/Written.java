@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.Done;
+import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.queue.QueueStore.Progress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Lets a caller wait until something is written. */
-final class Written implements Done, Progress {
+final class Written implements AppendListener, Progress {
 
     private static final long LONGEST_MS = 60_000;
 

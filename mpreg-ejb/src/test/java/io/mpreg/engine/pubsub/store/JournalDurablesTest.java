@@ -19,8 +19,8 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
-import io.mpreg.engine.journal.JournalSettings;
-import io.mpreg.engine.journal.Level;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
@@ -63,7 +63,7 @@ class JournalDurablesTest {
     }
 
     private JournalDurables open() {
-        return new JournalDurables(folder.resolve("names"), SMALL, Level.OS, platform);
+        return new JournalDurables(folder.resolve("names"), SMALL, SyncLevel.OS, platform);
     }
 
     private UnifiedMessage message(String text, Map<String, String> headers) {
@@ -150,7 +150,7 @@ class JournalDurablesTest {
             Path own = folder.resolve("s" + seed);
             Map<String, List<String>> model = new LinkedHashMap<>();
             Map<String, DurableStore.Ticket> tickets = new LinkedHashMap<>();
-            JournalDurables store = new JournalDurables(own, SMALL, Level.OS, platform);
+            JournalDurables store = new JournalDurables(own, SMALL, SyncLevel.OS, platform);
             contents(store);
             int number = 0;
             for (int step = 0; step < 2_000; step++) {
@@ -173,7 +173,7 @@ class JournalDurablesTest {
                     }
                 } else {
                     store.close();
-                    store = new JournalDurables(own, SMALL, Level.OS, platform);
+                    store = new JournalDurables(own, SMALL, SyncLevel.OS, platform);
                     Contents found = contents(store);
                     check(model, found, seed);
                     tickets.clear();
@@ -183,7 +183,7 @@ class JournalDurablesTest {
                 }
             }
             store.close();
-            JournalDurables last = new JournalDurables(own, SMALL, Level.OS, platform);
+            JournalDurables last = new JournalDurables(own, SMALL, SyncLevel.OS, platform);
             check(model, contents(last), seed);
             last.close();
         }

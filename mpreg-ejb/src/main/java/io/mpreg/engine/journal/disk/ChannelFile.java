@@ -1,0 +1,138 @@
+package io.mpreg.engine.journal.disk;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** A file of the file system. */
+final class ChannelFile implements DiskFile {
+
+    private static final int COMPARED = 64;
+
+    private final AsynchronousFileChannel channel;
+
+    /** The identity of the file in its file system; null where there is none. */
+    private volatile @Nullable Object key;
+
+    private volatile long lastWrite;
+
+    private ChannelFile(Path path, OpenOption... options) throws IOException {
+        channel = UninterruptibleChannels.open(path, options);
+        key = key(path);
+    }
+
+    static ChannelFile open(Path path) throws IOException {
+        return new ChannelFile(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    static ChannelFile create(Path path) throws IOException {
+        return new ChannelFile(
+                path,
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
+    }
+
+    @Override
+    public int read(ByteBuffer into, long offset) throws IOException {
+        int total = 0;
+        while (into.hasRemaining()) {
+            int read = result(channel.read(into, offset + total));
+            if (read < 0) {
+                break;
+            }
+            total += read;
+        }
+        return total;
+    }
+
+    @Override
+    public void write(ByteBuffer from, long offset) throws IOException {
+        long at = offset;
+        while (from.hasRemaining()) {
+            int written = result(channel.write(from, at));
+            if (written <= 0) {
+                throw new EOFException("nothing could be written at " + at);
+            }
+            at += written;
+        }
+        lastWrite = offset;
+    }
+
+    @Override
+    public void force() throws IOException {
+        channel.force(false);
+    }
+
+    @Override
+    public long size() throws IOException {
+        return channel.size();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+
+    /**
+     * Whether a path leads to this file. Where the identity of a file changes while it is open, as
+     * some network file systems have it, what was written last decides.
+     */
+    boolean isAt(Path path) {
+        try {
+            Object now = key(path);
+            if (!Objects.equals(key, now)) {
+                if (!endsAlike(path)) {
+                    return false;
+                }
+                key = now;
+            }
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            // Nothing is known; a file that cannot be written fails by itself.
+            return true;
+        }
+    }
+
+    private boolean endsAlike(Path path) throws IOException {
+        try (ChannelFile other = new ChannelFile(path, StandardOpenOption.READ)) {
+            ByteBuffer own = ByteBuffer.allocate(COMPARED);
+            ByteBuffer its = ByteBuffer.allocate(COMPARED);
+            read(own, lastWrite);
+            other.read(its, lastWrite);
+            return own.flip().equals(its.flip());
+        }
+    }
+
+    private static @Nullable Object key(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+    }
+
+    /** The result of an operation that has ended already, so this does not wait. */
+    private static int result(Future<Integer> operation) throws IOException {
+        try {
+            return operation.get();
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException("interrupted although there was nothing to wait for");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
+            }
+            throw new IOException(e.getCause());
+        }
+    }
+}

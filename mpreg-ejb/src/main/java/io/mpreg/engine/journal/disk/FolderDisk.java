@@ -1,0 +1,122 @@
+package io.mpreg.engine.journal.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A folder of the file system. */
+public final class FolderDisk implements Disk {
+
+    private static final int CHUNK = 1 << 20;
+
+    private final Path folder;
+
+    public FolderDisk(Path folder) {
+        this.folder = folder.toAbsolutePath().normalize();
+    }
+
+    /** The folder, made if it is not there. */
+    public static FolderDisk create(Path folder) throws IOException {
+        FolderDisk disk = new FolderDisk(folder);
+        if (!Files.isDirectory(disk.folder)) {
+            Files.createDirectories(disk.folder, FilePermissions.ownFolder(disk.folder));
+            Path parent = disk.folder.getParent();
+            if (parent != null) {
+                forceNames(parent);
+            }
+        }
+        return disk;
+    }
+
+    @Override
+    public String name() {
+        return folder.toString();
+    }
+
+    @Override
+    public @Nullable Lock lock() throws IOException {
+        return FolderLock.of(folder);
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    @Override
+    public DiskFile open(String file) throws IOException {
+        return ChannelFile.open(folder.resolve(file));
+    }
+
+    @Override
+    public DiskFile allocate(String file, long bytes) throws IOException {
+        DiskFile made = ChannelFile.create(folder.resolve(file));
+        boolean complete = false;
+        try {
+            ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.min(CHUNK, bytes));
+            for (long at = 0; at < bytes; at += zeros.limit()) {
+                zeros.clear().limit((int) Math.min(zeros.capacity(), bytes - at));
+                made.write(zeros, at);
+                zeros.flip();
+            }
+            made.force();
+            complete = true;
+        } finally {
+            if (!complete) {
+                made.close();
+                Files.deleteIfExists(folder.resolve(file));
+            }
+        }
+        return made;
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Path named = folder.resolve(to);
+        Files.move(folder.resolve(from), named, StandardCopyOption.ATOMIC_MOVE);
+        // Segments of released versions could be read by others, and are used again and again.
+        FilePermissions.tighten(named);
+    }
+
+    @Override
+    public boolean holds(String file, DiskFile opened) {
+        return opened instanceof ChannelFile one && one.isAt(folder.resolve(file));
+    }
+
+    @Override
+    public void delete(String file) throws IOException {
+        Files.deleteIfExists(folder.resolve(file));
+    }
+
+    @Override
+    public void forceNames() throws IOException {
+        forceNames(folder);
+    }
+
+    @Override
+    public long free() throws IOException {
+        return Files.getFileStore(folder).getUsableSpace();
+    }
+
+    private static void forceNames(Path folder) throws IOException {
+        try (AsynchronousFileChannel channel =
+                UninterruptibleChannels.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
+        } catch (AccessDeniedException e) {
+            // Windows opens no folders; its file system writes names in order by itself.
+            if (!System.getProperty("os.name", "").startsWith("Windows")) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.mpreg.engine.journal.disk;
+
+import io.mpreg.engine.journal.JournalCommand;
+import java.io.File;
+import java.io.IOException;
+
+/**
+ * Sentences about a journal in trouble: what, where, what to do. The commands for stopped nodes say
+ * them without the classes of the API, which are not in the jar of the engine.
+ */
+public final class JournalMessages {
+
+    /** The commands, with the jar of the engine at hand. */
+    public static final String COMMAND = "java -cp mpreg-ejb.jar " + JournalCommand.class.getName();
+
+    /** The same with nothing but a deployed EAR; a server may deploy what lies beside that. */
+    private static final String FROM_EAR =
+            "unzip -o mpreg.ear mpreg-ejb.jar -d /tmp && java -cp /tmp/mpreg-ejb.jar "
+                    + JournalCommand.class.getName();
+
+    private static final String PLAIN = "[\\w./:\\\\-]+";
+
+    private JournalMessages() {}
+
+    /** A read, write or force failed. */
+    public static String failed(Disk disk, String doing, IOException cause) {
+        return "The journal in "
+                + disk.name()
+                + " failed while "
+                + doing
+                + ": "
+                + (cause.getMessage() == null ? cause : cause.getMessage())
+                + ". Look at the disk, then start the node again.";
+    }
+
+    public static String locked(Disk disk) {
+        return "Another process, or another node in this one, uses the journal in "
+                + disk.name()
+                + ". Stop it, or give this node a folder of its own with"
+                + " mpreg.node.data-dir.";
+    }
+
+    static String damaged(DamageException damage) {
+        return damage.newer()
+                ? damage.getMessage() + ". Nothing was changed."
+                : damage.getMessage()
+                        + ". Nothing was changed. Restore the folder from a backup, or see what"
+                        + " can be saved with this command, in the folder of mpreg.ear: "
+                        + FROM_EAR
+                        + " repair "
+                        + quoted(damage.folder());
+    }
+
+    /** A path as a shell takes it for one word. */
+    private static String quoted(String path) {
+        if (path.matches(PLAIN)) {
+            return path;
+        }
+        return File.separatorChar == '\\'
+                ? '"' + path + '"'
+                : "'" + path.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,56 @@
+package io.mpreg.engine.journal.maintenance;
+
+import io.mpreg.engine.journal.disk.Disk;
+import io.mpreg.engine.journal.disk.MissingFileException;
+import io.mpreg.engine.journal.log.AppendLog;
+import io.mpreg.engine.journal.segment.Segment;
+import io.mpreg.engine.journal.segment.SegmentChain;
+import io.mpreg.engine.time.Clock;
+import java.util.List;
+
+/**
+ * A look, every second, at whether the segments are still in their folder: whoever deletes it while
+ * the journal is open takes nothing from the open files, and everything from the next start.
+ *
+ * <p><b>Threads.</b> For one thread at a time, which is the one that renames segments.
+ */
+final class FolderWatch {
+
+    private static final long EVERY_NANOS = 1_000_000_000;
+
+    /** How many segments are looked at in one go; of a longer chain, others the next time. */
+    private static final int MAX_SEGMENTS = 256;
+
+    private final Disk disk;
+    private final AppendLog log;
+    private final Clock clock;
+    private long lastCheck;
+    private int next;
+
+    FolderWatch(Disk disk, AppendLog log, Clock clock) {
+        this.disk = disk;
+        this.log = log;
+        this.clock = clock;
+        this.lastCheck = clock.nanos();
+    }
+
+    /** Looks, unless it has lately. */
+    void check() throws MissingFileException {
+        long now = clock.nanos();
+        if (now - lastCheck < EVERY_NANOS) {
+            return;
+        }
+        lastCheck = now;
+        checkHead();
+        List<Segment> all = log.with(SegmentChain::all);
+        for (int i = Math.min(MAX_SEGMENTS, all.size()); i > 0; i--) {
+            next = next < all.size() ? next : 0;
+            MissingFileException.check(disk, all.get(next++));
+        }
+    }
+
+    /** Looks at the file that is written, before another gets a place behind it. */
+    void checkHead() throws MissingFileException {
+        MissingFileException.check(disk, log.with(SegmentChain::head));
+    }
+}

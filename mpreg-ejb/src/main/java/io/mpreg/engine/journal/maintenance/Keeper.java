@@ -1,0 +1,346 @@
+package io.mpreg.engine.journal.maintenance;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.journal.disk.DamageException;
+import io.mpreg.engine.journal.disk.Disk;
+import io.mpreg.engine.journal.disk.JournalErrors;
+import io.mpreg.engine.journal.log.AppendLog;
+import io.mpreg.engine.journal.log.JournalWriter;
+import io.mpreg.engine.journal.log.Parts;
+import io.mpreg.engine.journal.log.ReserveUse;
+import io.mpreg.engine.journal.segment.Segment;
+import io.mpreg.engine.journal.segment.SegmentChain;
+import io.mpreg.engine.journal.segment.SegmentFiles;
+import io.mpreg.engine.journal.spi.AppendListener;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.journal.spi.Relocation;
+import io.mpreg.engine.journal.spi.SyncLevel;
+import io.mpreg.engine.time.Clock;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares segments, takes dead ones out, and moves the live records out of the oldest when too
+ * little of the whole lives.
+ *
+ * <p>Segments leave only from the oldest on. A release is always in the same segment as what it
+ * released or in a later one, so what it released is gone before it goes.
+ *
+ * <p><b>Threads.</b> For one thread at a time.
+ */
+public final class Keeper {
+
+    private static final Logger LOG = System.getLogger(Keeper.class.getName());
+    private static final double FULL_SHARE = 0.8;
+
+    /** With fewer segments there is nothing to gain by moving records. */
+    private static final int MIN_SEGMENTS = 3;
+
+    /**
+     * A segment of which no more lives than this part of it costs little to empty, and it keeps all
+     * after it from leaving.
+     */
+    private static final int LIGHT_PART = 8;
+
+    /** How often a prepared segment is given up: some file systems free its space only later. */
+    private static final long GIVE_UP_NANOS = 5_000_000_000L;
+
+    private final Disk disk;
+    private final JournalSettings settings;
+    private final AppendLog log;
+    private final JournalWriter writer;
+    private final SegmentFiles files;
+    private final Compaction compaction;
+    private final FolderWatch watch;
+    private final Clock clock;
+    private long gaveUp;
+    private volatile long recycled;
+
+    public Keeper(
+            Disk disk,
+            JournalSettings settings,
+            AppendLog log,
+            JournalWriter writer,
+            SegmentFiles files,
+            Clock clock,
+            Relocation relocation) {
+        this.disk = disk;
+        this.settings = settings;
+        this.log = log;
+        this.writer = writer;
+        this.files = files;
+        this.compaction = new Compaction(log, writer, relocation);
+        this.watch = new FolderWatch(disk, log, clock);
+        this.clock = clock;
+        this.gaveUp = clock.nanos() - GIVE_UP_NANOS;
+    }
+
+    public long recycled() {
+        return recycled;
+    }
+
+    public long moved() {
+        return compaction.moved();
+    }
+
+    /** Whether there is something to do; cheap. */
+    public boolean hasWork() {
+        return !log.failed()
+                && log.with(
+                        chain ->
+                                chain.spares() <= JournalSettings.RESERVE && !log.isFull()
+                                        || droppable(chain) != null
+                                        || compacts(chain));
+    }
+
+    /**
+     * Does what there is to do.
+     *
+     * @return whether anything could be done
+     */
+    public boolean pass() {
+        boolean any = false;
+        try {
+            boolean again = !log.failed();
+            if (again) {
+                watch.check();
+            }
+            while (again) {
+                again = drop();
+                again |= supply();
+                again |= compact();
+                again |= log.isFull() && leaveHead();
+                any |= again;
+            }
+        } catch (IOException e) {
+            MpregStorageException failure =
+                    log.fail(JournalErrors.failed(disk, "keeping segments", e));
+            LOG.log(Logger.Level.ERROR, failure.toString(), e);
+        } catch (DamageException e) {
+            MpregStorageException failure = log.fail(JournalErrors.corrupt(e));
+            LOG.log(Logger.Level.ERROR, failure.toString(), e);
+        } catch (RuntimeException e) {
+            // A listener that did not take in a move would ask for what is no longer there.
+            MpregStorageException failure =
+                    log.fail(JournalErrors.failed(disk, "moving records", new IOException(e)));
+            LOG.log(Logger.Level.ERROR, failure.toString(), e);
+        }
+        return any;
+    }
+
+    /** Prepares segments up to one more than the reserve; false if none was made. */
+    boolean supply() throws IOException {
+        synchronized (files) {
+            return !log.isBlocked() && prepare();
+        }
+    }
+
+    /**
+     * Gives a prepared segment back to a file system that has no space even for what is written
+     * over. So the reserve serves releases there, too.
+     *
+     * <p>Called by whoever writes, who may be another thread than the keeper's.
+     */
+    public void giveUpSpare() {
+        files.copiesOnWrite();
+        synchronized (files) {
+            long now = clock.nanos();
+            if (now - gaveUp < GIVE_UP_NANOS) {
+                return;
+            }
+            gaveUp = now;
+            try {
+                Segment last = files.finishDeletion() ? log.with(SegmentChain::removeSpare) : null;
+                if (last != null) {
+                    files.delete(last);
+                }
+            } catch (IOException e) {
+                // What waits for the space goes on waiting.
+                LOG.log(Logger.Level.WARNING, "cannot delete a prepared segment", e);
+            }
+        }
+    }
+
+    private boolean prepare() throws IOException {
+        boolean any = false;
+        while (log.with(SegmentChain::spares) <= JournalSettings.RESERVE) {
+            watch.checkHead();
+            MpregStorageException why = files.shortage(log.with(SegmentChain::bytes));
+            Segment made =
+                    why == null
+                            ? files.create(
+                                    log.with(SegmentChain::nextNumber),
+                                    log.with(chain -> chain.oldest().number()),
+                                    writer.lastForced())
+                            : null;
+            if (made == null) {
+                full(why == null ? files.lastShortage() : why);
+                return any;
+            }
+            log.with(chain -> supplied(chain, made));
+            log.supplied();
+            any = true;
+        }
+        full(null);
+        return any;
+    }
+
+    private void full(@Nullable MpregStorageException why) {
+        boolean before = log.isFull();
+        log.full(why);
+        if (why != null && !before) {
+            LOG.log(Logger.Level.WARNING, why.toString());
+        } else if (why == null && before) {
+            LOG.log(Logger.Level.INFO, "the journal in {0} has space again", disk.name());
+        }
+    }
+
+    private static boolean supplied(SegmentChain chain, Segment segment) {
+        chain.addSpare(segment);
+        return true;
+    }
+
+    /** Takes out the dead segments at the old end; false if there was none. */
+    private boolean drop() throws IOException {
+        if (!files.finishDeletion()) {
+            return false;
+        }
+        List<Segment> dead = new ArrayList<>();
+        for (Segment segment : log.with(this::deadSegments)) {
+            if (!segment.retire()) {
+                break;
+            }
+            dead.add(segment);
+        }
+        if (dead.isEmpty()) {
+            return false;
+        }
+        long oldest = dead.get(dead.size() - 1).number() + 1;
+        if (!trim(oldest)) {
+            dead.forEach(Segment::restore);
+            return false;
+        }
+        watch.checkHead();
+        for (Segment segment : dead) {
+            synchronized (files) {
+                if (files.finishDeletion()) {
+                    takeOut(segment, oldest);
+                } else {
+                    segment.restore();
+                }
+            }
+            log.supplied();
+        }
+        return true;
+    }
+
+    private void takeOut(Segment dead, long oldest) throws IOException {
+        int most = log.isBlocked() ? JournalSettings.RESERVE : settings.spareSegments();
+        boolean reuse = files.fits(dead) && log.with(SegmentChain::spares) < most;
+        long number = log.with(SegmentChain::nextNumber);
+        log.with(SegmentChain::drop);
+        Segment again = reuse ? files.recycle(dead, number, oldest, writer.lastForced()) : null;
+        if (again != null) {
+            log.with(chain -> supplied(chain, again));
+            recycled++;
+        } else if (!reuse) {
+            files.delete(dead);
+        }
+    }
+
+    private List<Segment> deadSegments(SegmentChain chain) {
+        List<Segment> dead = new ArrayList<>();
+        for (Segment segment : chain.all()) {
+            if (segment == chain.head()
+                    || segment.number() >= writer.segment()
+                    || segment.liveRecords() > 0) {
+                break;
+            }
+            dead.add(segment);
+        }
+        return dead;
+    }
+
+    private @Nullable Segment droppable(SegmentChain chain) {
+        Segment oldest = chain.oldest();
+        return oldest != chain.head()
+                        && oldest.number() < writer.segment()
+                        && oldest.liveRecords() == 0
+                ? oldest
+                : null;
+    }
+
+    /** Writes which segment is the oldest from now on; false if that is not possible now. */
+    private boolean trim(long oldest) {
+        return written(
+                settled ->
+                        log.add(
+                                new Parts.Trim(oldest),
+                                ReserveUse.RELEASE,
+                                SyncLevel.DISK,
+                                settled,
+                                false));
+    }
+
+    /** Waits until a record is on stable storage; false if that is not possible now. */
+    private boolean written(Consumer<AppendListener> adding) {
+        AppendWaiter settled = new AppendWaiter();
+        while (true) {
+            try {
+                adding.accept(settled);
+                return settled.await(writer);
+            } catch (MpregLimitException e) {
+                if (!writer.round(true)) {
+                    return false;
+                }
+            } catch (MpregException e) {
+                return false;
+            }
+        }
+    }
+
+    /**
+     * Begins a new segment behind the only one that there is, if most of that is dead: without
+     * space for a fourth file nothing else could be freed.
+     */
+    private boolean leaveHead() {
+        return !log.isBlocked()
+                && log.leaveHead()
+                && written(settled -> log.release(new long[0], SyncLevel.DISK, settled, false));
+    }
+
+    private boolean compact() throws IOException, DamageException {
+        Segment oldest = log.with(chain -> compacts(chain) ? chain.oldest() : null);
+        return oldest != null && compaction.run(disk, oldest);
+    }
+
+    private boolean compacts(SegmentChain chain) {
+        Segment oldest = chain.oldest();
+        boolean full = log.isFull();
+        boolean light = oldest.liveBytes() <= oldest.room() / LIGHT_PART;
+        int from = light ? settings.compactFrom() / 2 : settings.compactFrom();
+        if (settings.liveShare() == 0
+                || log.isBlocked()
+                || oldest == chain.head()
+                || oldest.number() >= writer.segment()
+                || !full && chain.segments() < Math.max(MIN_SEGMENTS, from)) {
+            return false;
+        }
+        if (full && chain.segments() < MIN_SEGMENTS) {
+            return oldest.liveBytes() < oldest.room() / 2
+                    && compaction.worthwhile(chain.segments(), log.releases());
+        }
+        double most = full ? Math.max(FULL_SHARE, settings.liveShare()) : settings.liveShare();
+        long used = chain.completeBytes();
+        long live = chain.liveBytes() - chain.head().liveBytes();
+        return (light || live < most * used)
+                && used - live > oldest.room() * 3 / 2
+                && compaction.worthwhile(chain.segments(), log.releases());
+    }
+}

@@ -1,0 +1,146 @@
+package io.mpreg.engine.journal.segment;
+
+import io.mpreg.engine.journal.disk.DiskFile;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * One file of the chain and which of its records live.
+ *
+ * <p><b>Threads.</b> Guarded by the journal's lock, but for {@link #written} and the pins.
+ */
+public final class Segment {
+
+    private static final int GONE = Integer.MIN_VALUE;
+
+    public final SegmentHeader header;
+    public final DiskFile file;
+    public final int capacity;
+
+    /** Up to where readers find records in the file; set by who writes. */
+    public volatile int written = SegmentHeader.BYTES;
+
+    private final AtomicInteger pins = new AtomicInteger();
+    private long[] live = new long[0];
+    private int liveRecords;
+    private int records;
+    private long recordBytes;
+
+    public Segment(SegmentHeader header, DiskFile file) {
+        this.header = header;
+        this.file = file;
+        this.capacity = (int) header.capacity();
+    }
+
+    public long number() {
+        return header.number();
+    }
+
+    /** How many bytes of records it takes. */
+    public long room() {
+        return capacity - SegmentHeader.BYTES;
+    }
+
+    public String name() {
+        return SegmentHeader.name(header.number());
+    }
+
+    /** Notes a live record. */
+    public void markLive(int offset, int length) {
+        int slot = offset / RecordFormat.ALIGN;
+        int word = slot >> 6;
+        if (word >= live.length) {
+            int most = (capacity / RecordFormat.ALIGN >> 6) + 1;
+            live = Arrays.copyOf(live, Math.min(most, Math.max(word + 1, live.length * 2 + 64)));
+        }
+        live[word] |= 1L << slot;
+        liveRecords++;
+        records++;
+        recordBytes += RecordFormat.align(length);
+    }
+
+    /**
+     * Notes that a record is dead.
+     *
+     * @return false if no live record begins there
+     */
+    public boolean markDead(int offset) {
+        if (!isLive(offset)) {
+            return false;
+        }
+        int slot = offset / RecordFormat.ALIGN;
+        live[slot >> 6] &= ~(1L << slot);
+        liveRecords--;
+        return true;
+    }
+
+    /** Whether a live record begins there. */
+    public boolean isLive(int offset) {
+        int slot = offset / RecordFormat.ALIGN;
+        return offset >= 0
+                && offset % RecordFormat.ALIGN == 0
+                && slot >> 6 < live.length
+                && (live[slot >> 6] & 1L << slot) != 0;
+    }
+
+    /** Where the first live record at or after an offset begins; negative if there is none. */
+    public int nextLive(int offset) {
+        int slot = offset / RecordFormat.ALIGN;
+        int word = slot >> 6;
+        long rest = word < live.length ? live[word] & -1L << slot : 0;
+        while (rest == 0) {
+            if (++word >= live.length) {
+                return -1;
+            }
+            rest = live[word];
+        }
+        return ((word << 6) + Long.numberOfTrailingZeros(rest)) * RecordFormat.ALIGN;
+    }
+
+    public int liveRecords() {
+        return liveRecords;
+    }
+
+    /** Records of the appenders, dead or alive. */
+    public int records() {
+        return records;
+    }
+
+    /** About how many bytes the live records have: their number times the mean size. */
+    public long liveBytes() {
+        return records == 0 ? 0 : recordBytes * liveRecords / records;
+    }
+
+    /** About how many bytes the dead records have. */
+    long deadBytes() {
+        return recordBytes - liveBytes();
+    }
+
+    /** Keeps the file as it is until {@link #unpin}; false if it is no part of the chain now. */
+    public boolean pin() {
+        if (pins.incrementAndGet() > 0) {
+            return true;
+        }
+        pins.decrementAndGet();
+        return false;
+    }
+
+    public void unpin() {
+        pins.decrementAndGet();
+    }
+
+    /** Lets nobody read any more; false while somebody does. */
+    public boolean retire() {
+        return pins.compareAndSet(0, GONE);
+    }
+
+    /** Lets readers in again. */
+    public void restore() {
+        pins.addAndGet(-GONE);
+    }
+
+    public void close() throws IOException {
+        file.close();
+    }
+}

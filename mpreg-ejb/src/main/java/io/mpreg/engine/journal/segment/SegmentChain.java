@@ -1,0 +1,120 @@
+package io.mpreg.engine.journal.segment;
+
+import io.mpreg.engine.journal.spi.JournalSettings;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The segments from the oldest to the head, and the prepared ones after it. Their numbers are
+ * without gaps.
+ *
+ * <p><b>Threads.</b> Guarded by the journal's lock.
+ */
+public final class SegmentChain {
+
+    private final List<Segment> used = new ArrayList<>();
+    private final Deque<Segment> spare = new ArrayDeque<>();
+
+    public SegmentChain(List<Segment> used, List<Segment> spare) {
+        this.used.addAll(used);
+        this.spare.addAll(spare);
+    }
+
+    public Segment head() {
+        return used.get(used.size() - 1);
+    }
+
+    public Segment oldest() {
+        return used.get(0);
+    }
+
+    /** The segment of a number if it has records; null if it is gone or was never there. */
+    public @Nullable Segment get(long number) {
+        long index = number - oldest().number();
+        return index >= 0 && index < used.size() ? used.get((int) index) : null;
+    }
+
+    public boolean isLive(long position) {
+        Segment segment = get(RecordFormat.segment(position));
+        return segment != null && segment.isLive(RecordFormat.offset(position));
+    }
+
+    public boolean markDead(long position) {
+        Segment segment = get(RecordFormat.segment(position));
+        return segment != null && segment.markDead(RecordFormat.offset(position));
+    }
+
+    /** Whether nothing lives in the segment of a position. */
+    public boolean empty(long position) {
+        Segment segment = get(RecordFormat.segment(position));
+        return segment == null || segment.liveRecords() == 0;
+    }
+
+    /** Whether the head is the only segment, half of it is dead, and another one can follow. */
+    public boolean isSpent() {
+        return segments() == 1
+                && spares() >= JournalSettings.RESERVE
+                && head().deadBytes() >= head().room() / 2;
+    }
+
+    /** Makes the next prepared segment the head; always true. */
+    public boolean roll() {
+        return used.add(spare.removeFirst());
+    }
+
+    /** Adds a prepared segment. */
+    public void addSpare(Segment segment) {
+        spare.addLast(segment);
+    }
+
+    /** Takes the last prepared segment back; null if there is none. */
+    public @Nullable Segment removeSpare() {
+        return spare.pollLast();
+    }
+
+    /** The number of the next segment to be prepared. */
+    public long nextNumber() {
+        return (spare.isEmpty() ? head() : spare.getLast()).number() + 1;
+    }
+
+    /** Takes the oldest segment out. */
+    public Segment drop() {
+        return used.remove(0);
+    }
+
+    public int segments() {
+        return used.size();
+    }
+
+    public int spares() {
+        return spare.size();
+    }
+
+    /** Bytes on disk. */
+    public long bytes() {
+        return all().stream().mapToLong(segment -> segment.capacity).sum();
+    }
+
+    /** How much room for records there is in the segments before the head. */
+    public long completeBytes() {
+        return used.stream().mapToLong(Segment::room).sum() - head().room();
+    }
+
+    public long liveBytes() {
+        return used.stream().mapToLong(Segment::liveBytes).sum();
+    }
+
+    public long liveRecords() {
+        return used.stream().mapToLong(Segment::liveRecords).sum();
+    }
+
+    /** All segments, the prepared ones too. */
+    public List<Segment> all() {
+        List<Segment> all = new ArrayList<>(used);
+        all.addAll(spare);
+        return all;
+    }
+}

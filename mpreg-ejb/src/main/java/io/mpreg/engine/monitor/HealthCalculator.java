@@ -1,0 +1,85 @@
+package io.mpreg.engine.monitor;
+
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.monitor.HealthReport;
+import io.mpreg.api.monitor.HealthReport.SystemHealth;
+import io.mpreg.api.monitor.HealthStatus;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The arithmetic of health. A system is judged by its operations of the last minute, if there are
+ * enough of them; one that has little to do is well. <b>Not</b> safe for use by several threads.
+ */
+final class HealthCalculator {
+
+    /** The fewest operations that are judged: with fewer, the 95th percentile is the slowest. */
+    static final int MIN_OPERATIONS = 20;
+
+    private static final double HEALTHY = 0.8;
+    private static final double DEGRADED = 0.6;
+    private static final double ERROR_WEIGHT = 0.6;
+    private static final double LATENCY_WEIGHT = 0.4;
+    private static final double WORST_MILLIS = 5_000;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final Map<MpregSystem, SystemHealth> systems = new EnumMap<>(MpregSystem.class);
+    private double sum;
+    private int judged;
+
+    /** Adds a system that the monitor does not watch. */
+    void addUnknown(MpregSystem system) {
+        systems.put(system, new SystemHealth(HealthStatus.UNAVAILABLE, 1, 0, 0, 0));
+    }
+
+    void add(MpregSystem system, MeterSnapshot reading) {
+        double p95Ms = reading.p95() / NANOS_PER_MILLI;
+        double score = 1;
+        if (reading.recent() >= MIN_OPERATIONS) {
+            // The time of a call is that of its function: one that is too slow fails by time-out.
+            score = score(reading.errorRate(), system == MpregSystem.RPC ? 0 : p95Ms);
+            sum += score;
+            judged++;
+        }
+        systems.put(
+                system,
+                new SystemHealth(
+                        status(score), score, reading.operations(), reading.errorRate(), p95Ms));
+    }
+
+    static double score(double errorRate, double p95Ms) {
+        return 1 - ERROR_WEIGHT * errorRate - LATENCY_WEIGHT * Math.min(p95Ms / WORST_MILLIS, 1);
+    }
+
+    /**
+     * The health of the node.
+     *
+     * @param shortages what the node is short of; any of them degrades it
+     */
+    HealthReport report(List<String> shortages) {
+        Map<HealthStatus, Integer> counts = new EnumMap<>(HealthStatus.class);
+        for (HealthStatus status : HealthStatus.values()) {
+            counts.put(status, 0);
+        }
+        systems.values().forEach(system -> counts.merge(system.status(), 1, Integer::sum));
+        double score = judged == 0 ? 1 : sum / judged;
+        HealthStatus status =
+                counts.get(HealthStatus.UNAVAILABLE) == systems.size()
+                        ? HealthStatus.UNAVAILABLE
+                        : status(score);
+        if (!shortages.isEmpty() && status != HealthStatus.CRITICAL) {
+            status = HealthStatus.DEGRADED;
+        }
+        return new HealthReport(status, score, Map.copyOf(systems), Map.copyOf(counts), shortages);
+    }
+
+    /* The weights are no binary fractions: without a margin 1 - 0.4 would fall below 0.6. */
+    static HealthStatus status(double score) {
+        double shown = score + 1e-9;
+        if (shown >= HEALTHY) {
+            return HealthStatus.HEALTHY;
+        }
+        return shown >= DEGRADED ? HealthStatus.DEGRADED : HealthStatus.CRITICAL;
+    }
+}

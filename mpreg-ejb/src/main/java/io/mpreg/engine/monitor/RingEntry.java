@@ -1,0 +1,4 @@
+package io.mpreg.engine.monitor;
+
+/** What a slot of the ring holds. */
+sealed interface RingEntry permits Event, EventRun {}
