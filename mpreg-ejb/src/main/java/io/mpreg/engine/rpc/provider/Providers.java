@@ -53,21 +53,20 @@ public final class Providers {
     public void add(Provider provider) {
         FunctionOffer offer = provider.offer();
         synchronized (this) {
-            pair(idsByName, offer.name(), offer.functionId(), "name", "id");
-            pair(namesById, offer.functionId(), offer.name(), "id", "name");
-            idsByName.get(offer.name()).count++;
-            namesById.get(offer.functionId()).count++;
+            checkPair(idsByName, offer.name(), offer.functionId(), "name", "id");
+            checkPair(namesById, offer.functionId(), offer.name(), "id", "name");
+            idsByName.computeIfAbsent(offer.name(), name -> new Pairing(offer.functionId()))
+                    .count++;
+            namesById.computeIfAbsent(offer.functionId(), id -> new Pairing(offer.name())).count++;
             byId.put(provider.id(), provider);
         }
         router.add(offer.pattern(), provider);
     }
 
-    private static void pair(
+    private static void checkPair(
             Map<String, Pairing> pairs, String key, String other, String keyIs, String otherIs) {
         Pairing known = pairs.get(key);
-        if (known == null) {
-            pairs.put(key, new Pairing(other));
-        } else if (!known.other.equals(other)) {
+        if (known != null && !known.other.equals(other)) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "the function "
