@@ -190,6 +190,8 @@ final class CommandRun implements Attempt.Listener {
             last.health().answered();
         }
         if (end.allowsFailOver(last.offer().spec().idempotent())) {
+            // The next provider may offer another version, which has another cache key.
+            releaseReservation();
             tryNextProvider(invocation, end.outcome());
         } else {
             end(end.outcome());
@@ -286,7 +288,7 @@ final class CommandRun implements Attempt.Listener {
      */
     private boolean endFromCache(Provider next, Invocation invocation) {
         Optional<Cacheability> rules = next.offer().spec().cacheable();
-        if (rules.isEmpty() || reservation != null) {
+        if (rules.isEmpty()) {
             return false;
         }
         ResultCache cache = services.resultCache().get();
