@@ -81,7 +81,13 @@ final class BuiltIns {
                         .schedule(
                                 Duration.ofNanos((long) (millis.doubleValue() * 1e6)),
                                 () -> awake.completeAsync(() -> millis, platform.workers()));
-        call.onCancel(timer::cancel);
+        call.onCancel(
+                () -> {
+                    timer.cancel();
+                    // An incomplete stage would keep its idempotency key in flight.
+                    awake.completeExceptionally(
+                            MpregException.of(ErrorCode.CANCELLED, "mpreg.sleep was cancelled"));
+                });
         return awake;
     }
 
