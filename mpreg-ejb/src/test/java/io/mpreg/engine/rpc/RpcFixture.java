@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** A node's RPC on virtual time, with a seeded scheduler in place of every executor. */
 public final class RpcFixture {
@@ -39,6 +40,10 @@ public final class RpcFixture {
     public final SeededScheduler scheduler;
     public final CountingRouter router = new CountingRouter(new UnifiedRouter(NODE));
     public final List<Event> events = new ArrayList<>();
+
+    /** A hook that runs inside the engine for each monitor event. */
+    public Consumer<Event> onEvent = event -> {};
+
     public final UlidSource ulids;
     public final RpcEngine engine;
     public final RpcClient client;
@@ -86,6 +91,7 @@ public final class RpcFixture {
             @Override
             public void record(Event event) {
                 events.add(event);
+                onEvent.accept(event);
             }
         };
     }
