@@ -112,9 +112,9 @@ final class ArgumentForm {
      * The value contains no references, so it needs no quoting.
      */
     private @Nullable Object tree(@Nullable Object value) {
-        if (isObject(value)) {
+        if (value instanceof Map<?, ?> map && isObject(map)) {
             Map<String, @Nullable Object> object = new LinkedHashMap<>();
-            ((Map<?, ?>) value).forEach((name, item) -> object.put((String) name, tree(item)));
+            map.forEach((name, item) -> object.put((String) name, tree(item)));
             return object;
         }
         if (value instanceof Iterable<?> items) {
@@ -146,8 +146,8 @@ final class ArgumentForm {
         if (value instanceof Value carried) {
             return ready(carried.payload());
         }
-        if (isObject(value)) {
-            return object((Map<?, ?>) value, depth);
+        if (value instanceof Map<?, ?> map && isObject(map)) {
+            return object(map, depth);
         }
         if (value instanceof Iterable<?> items) {
             return list(items, depth);
@@ -182,7 +182,7 @@ final class ArgumentForm {
         map.forEach((name, item) -> object.put((String) name, one(item, depth + 1)));
         boolean needsQuoting =
                 map.containsKey(EVENT)
-                        || map.size() == 1 && (map.containsKey(REF) || map.containsKey(LITERAL));
+                        || (map.size() == 1 && (map.containsKey(REF) || map.containsKey(LITERAL)));
         return needsQuoting ? Map.of(LITERAL, Payloads.toFrame(codec.encode(map))) : object;
     }
 

@@ -7,7 +7,6 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
-import io.mpreg.api.rpc.EventDependency.Type;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
@@ -205,7 +204,7 @@ public final class RequestForm {
         Fields batch = object.object("batch");
         return new EventDependency(
                 object.text("dependency"),
-                object.choice("type", Type.class)
+                object.choice("type", EventDependency.Type.class)
                         .orElseThrow(() -> MpregRequestException.field("type", "it is missing")),
                 object.text("pattern"),
                 object.object("filter").texts(),

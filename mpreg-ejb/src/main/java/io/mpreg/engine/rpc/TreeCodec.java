@@ -20,7 +20,8 @@ final class TreeCodec implements ValueCodec {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the caller asked for this type
+    // ValueCodec fixes the signature, and the caller names the type.
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public <T> @Nullable T decode(Payload payload, Type type) {
         if (type == Payload.class) {
             return (T) payload;

@@ -7,7 +7,6 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Operator;
-import io.mpreg.api.rpc.EventDependency.Type;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class EventConditionsTest {
 
     private static final EventDependency ORDER =
-            EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*");
+            EventDependency.on("e", EventDependency.Type.PUBSUB_MESSAGE, "orders.*");
 
     private final SessionNode node = new SessionNode();
     private final WireClient client = node.connect();

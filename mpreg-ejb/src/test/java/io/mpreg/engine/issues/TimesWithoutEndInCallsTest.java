@@ -7,7 +7,6 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
-import io.mpreg.api.rpc.EventDependency.Type;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
@@ -63,7 +62,7 @@ class TimesWithoutEndInCallsTest {
     void anEventMayBeWaitedForForEver() {
         RpcFixture fixture = new RpcFixture(1);
         EventDependency event =
-                EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*")
+                EventDependency.on("e", EventDependency.Type.PUBSUB_MESSAGE, "orders.*")
                         .timeout(FOREVER)
                         .batch(1, FOREVER);
         CompletableFuture<RpcResult> result =

@@ -166,7 +166,8 @@ class ArgumentTest {
         }
 
         @Override
-        @SuppressWarnings("unchecked")
+        // ValueCodec fixes the signature, and the caller names the type.
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
         public <T> @Nullable T decode(Payload payload, Type type) {
             if (type != Order.class) {
                 return trees.decode(payload, type);

@@ -12,7 +12,6 @@ import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.api.rpc.EventDependency.Strategy;
-import io.mpreg.api.rpc.EventDependency.Type;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -55,7 +54,7 @@ class EventDependencyTest {
             long within) {
         return new EventDependency(
                 "e",
-                Type.PUBSUB_MESSAGE,
+                EventDependency.Type.PUBSUB_MESSAGE,
                 "orders.*",
                 Map.of(),
                 "",
@@ -77,7 +76,7 @@ class EventDependencyTest {
     @Test
     void theFirstEventIsTheValue() {
         CompletableFuture<RpcResult> result =
-                await(EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*"));
+                await(EventDependency.on("e", EventDependency.Type.PUBSUB_MESSAGE, "orders.*"));
         assertThat(fixture.router.registered).hasValue(baseline + 1);
         publish("other.placed", "0");
         assertThat(result).isNotDone();
@@ -93,7 +92,7 @@ class EventDependencyTest {
         EventDependency event =
                 new EventDependency(
                         "e",
-                        Type.EXTERNAL_EVENT,
+                        EventDependency.Type.EXTERNAL_EVENT,
                         "orders.#",
                         Map.of("tenant", "t1"),
                         "lines[1].sku",
@@ -123,47 +122,52 @@ class EventDependencyTest {
 
     @Test
     void eachSystemHasItsTopics() {
-        record Case(Type type, String pattern, String topic, String body, String value) {}
+        record Case(
+                EventDependency.Type type,
+                String pattern,
+                String topic,
+                String body,
+                String value) {}
         for (Case c :
                 List.of(
                         new Case(
-                                Type.QUEUE_MESSAGE,
+                                EventDependency.Type.QUEUE_MESSAGE,
                                 "orders.completed",
                                 "mpreg.queue.orders.completed",
                                 "{\"payload\":7}",
                                 "7"),
                         new Case(
-                                Type.QUEUE_MESSAGE,
+                                EventDependency.Type.QUEUE_MESSAGE,
                                 "mpreg.queue.orders.*",
                                 "mpreg.queue.orders.failed",
                                 "{\"payload\":[1]}",
                                 "[1]"),
                         new Case(
-                                Type.QUEUE_MESSAGE,
+                                EventDependency.Type.QUEUE_MESSAGE,
                                 "*.completed",
                                 "mpreg.queue.orders.completed",
                                 "{\"n\":7}",
                                 "{\"n\":7}"),
                         new Case(
-                                Type.CACHE_UPDATE,
+                                EventDependency.Type.CACHE_UPDATE,
                                 "people.*",
                                 "mpreg.cache.events.people.put",
                                 "{\"region\":\"people\",\"key\":\"17\",\"value\":{\"n\":1}}",
                                 "{\"n\":1}"),
                         new Case(
-                                Type.CACHE_UPDATE,
+                                EventDependency.Type.CACHE_UPDATE,
                                 "people.a.#",
                                 "mpreg.cache.events.people.invalidate",
                                 "{\"region\":\"people\",\"key\":\"a.b\"}",
                                 "null"),
                         new Case(
-                                Type.RPC_COMMAND,
+                                EventDependency.Type.RPC_COMMAND,
                                 "r1:x.completed",
                                 "mpreg.rpc.command.r1:x.completed",
                                 "{\"result\":\"r\"}",
                                 "\"r\""),
                         new Case(
-                                Type.FEDERATION_SYNC,
+                                EventDependency.Type.FEDERATION_SYNC,
                                 "eu.join",
                                 "mpreg.federation.cluster.eu.join",
                                 "{\"n\":2}",
@@ -184,7 +188,9 @@ class EventDependencyTest {
     @Test
     void anotherRequestsCommandIsAnEventThoughItsProgressIsOff() {
         CompletableFuture<RpcResult> result =
-                await(EventDependency.on("e", Type.RPC_COMMAND, "other:b.completed"));
+                await(
+                        EventDependency.on(
+                                "e", EventDependency.Type.RPC_COMMAND, "other:b.completed"));
         fixture.run(RpcRequest.of(Command.of("b", "mpreg.echo", "done")).requestId("other"));
         assertThat(value(result)).isEqualTo("\"done\"");
         fixture.router.dispatched.clear();
@@ -260,7 +266,7 @@ class EventDependencyTest {
     @Test
     void anEventThatDoesNotCome() {
         EventDependency event =
-                EventDependency.on("e", Type.PUBSUB_MESSAGE, "orders.*")
+                EventDependency.on("e", EventDependency.Type.PUBSUB_MESSAGE, "orders.*")
                         .timeout(Duration.ofSeconds(2));
         CompletableFuture<RpcResult> required = await(event);
         CompletableFuture<RpcResult> optional = await(event.orElse(Map.of("none", true)));
@@ -271,7 +277,7 @@ class EventDependencyTest {
                                                 .after(
                                                         EventDependency.on(
                                                                 "e",
-                                                                Type.PUBSUB_MESSAGE,
+                                                                EventDependency.Type.PUBSUB_MESSAGE,
                                                                 "orders.*")),
                                         Command.of("b", "mpreg.echo", Ref.to("a")))
                                 .timeout(Duration.ofSeconds(60)));
@@ -293,7 +299,9 @@ class EventDependencyTest {
                                 Command.of("a", "mpreg.echo", 1)
                                         .after(
                                                 EventDependency.on(
-                                                        "e", Type.PUBSUB_MESSAGE, "orders.*")),
+                                                        "e",
+                                                        EventDependency.Type.PUBSUB_MESSAGE,
+                                                        "orders.*")),
                                 Command.of("b", "mpreg.echo", Ref.to("e").field("n"))));
         publish("orders.x", "{\"n\":[5]}");
         assertThat(result.join().result("b")).hasToString("[5]");
@@ -303,7 +311,7 @@ class EventDependencyTest {
     void awaitedEventsAreLimited() {
         Command waiting =
                 Command.of("a", "mpreg.echo", 1)
-                        .after(EventDependency.on("e", Type.PUBSUB_MESSAGE, "x"));
+                        .after(EventDependency.on("e", EventDependency.Type.PUBSUB_MESSAGE, "x"));
         List<CompletableFuture<RpcResult>> open =
                 IntStream.range(0, 1000)
                         .mapToObj(i -> fixture.start(RpcRequest.of(waiting)))

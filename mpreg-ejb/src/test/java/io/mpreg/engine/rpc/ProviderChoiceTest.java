@@ -15,11 +15,11 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.rpc.provider.ProviderHealth;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
 class ProviderChoiceTest {
@@ -57,7 +57,7 @@ class ProviderChoiceTest {
 
     @Test
     void theLeastLoaded() {
-        Map<String, Integer> runs = new ConcurrentHashMap<>();
+        Map<String, Integer> runs = new HashMap<>();
         for (String name : List.of("x", "y", "z")) {
             fixture.another(name)
                     .register(
@@ -77,7 +77,7 @@ class ProviderChoiceTest {
     void amongEqualsEveryoneGetsAShare() {
         List<String> names = List.of("x", "y", "z");
         names.forEach(name -> provide(FunctionSpec.named("f"), name));
-        Map<String, Integer> runs = new ConcurrentHashMap<>();
+        Map<String, Integer> runs = new HashMap<>();
         for (int i = 0; i < 300; i++) {
             runs.merge(chosen(Command.of("a", "f")), 1, Integer::sum);
         }

@@ -126,10 +126,10 @@ class RandomGraphTest {
     @Test
     void cancelledAndTimedOutRequestsLeakNothing() {
         RpcFixture fixture = new RpcFixture(7);
-        int baseline = 0;
+
         NodeFunction function = new NodeFunction(fixture.scheduler);
         fixture.client.register(FunctionSpec.named("t.node"), function);
-        baseline = fixture.router.registered.get();
+        int baseline = fixture.router.registered.get();
         for (long seed = 0; seed < 10_000; seed++) {
             Random random = new Random(seed);
             RandomGraph graph = new RandomGraph(random, 8, 10);

@@ -67,7 +67,7 @@ final class RandomWaits {
                                 "n", EventDependency.Operator.GREATER, random.nextInt(4))),
                 Duration.ofMillis(random.nextInt(2000)),
                 1 + random.nextInt(3),
-                Duration.ofMillis(random.nextInt(3) * 500),
+                Duration.ofMillis(random.nextInt(3) * 500L),
                 Optional.of(Duration.ofMillis(1 + random.nextInt(6000))),
                 random.nextBoolean(),
                 "none");

@@ -81,7 +81,7 @@ final class EventPlanner {
         try {
             return TopicPattern.of(text);
         } catch (MpregRequestException e) {
-            throw MpregRequestException.field(where + ".pattern", e.getMessage());
+            throw MpregRequestException.field(where + ".pattern", String.valueOf(e.getMessage()));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The builder and validator of one request's graph. Not thread-safe. */
@@ -69,8 +70,8 @@ public final class GraphBuilder {
                     Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
         }
         commands.forEach(this::name);
-        for (Command command : commands) {
-            event(command);
+        for (int i = 0; i < commands.size(); i++) {
+            declaredEvents(i, commands.get(i));
         }
         for (int i = 0; i < commands.size(); i++) {
             arguments(commands.get(i));
@@ -134,7 +135,7 @@ public final class GraphBuilder {
         }
     }
 
-    private void event(Command command) {
+    private void declaredEvents(int index, Command command) {
         TreeSet<Integer> own = new TreeSet<>();
         for (int i = 0; i < command.after().size(); i++) {
             EventDependency event = command.after().get(i);
@@ -161,13 +162,7 @@ public final class GraphBuilder {
                 }
             }
             own.add(events.size());
-            events.add(
-                    eventPlans.of(
-                            events.size(),
-                            indexes.get(command.name()),
-                            command.name(),
-                            path,
-                            event));
+            events.add(eventPlans.of(events.size(), index, command.name(), path, event));
         }
         waits.add(own);
     }
@@ -238,7 +233,7 @@ public final class GraphBuilder {
         needed.forEach(other -> dependants.get(other).add(index));
     }
 
-    private void link(int index, TreeSet<Integer> needed, Template.Reference reference) {
+    private void link(int index, Set<Integer> needed, Template.Reference reference) {
         String command = commands.get(index).name();
         String target = reference.name();
         for (int own : waits.get(index)) {

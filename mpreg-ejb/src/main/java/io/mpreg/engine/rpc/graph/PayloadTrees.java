@@ -65,7 +65,7 @@ public final class PayloadTrees {
     static boolean mayHaveSpecialField(byte[] utf8) {
         for (int i = 0; i < utf8.length; i++) {
             byte b = utf8[i];
-            if (b == '$' || b == '\\' && i + 1 < utf8.length && utf8[i + 1] == 'u') {
+            if (b == '$' || (b == '\\' && i + 1 < utf8.length && utf8[i + 1] == 'u')) {
                 return true;
             }
         }

@@ -162,7 +162,7 @@ final class TemplateParser {
             return reference(command, place, path);
         }
         if (map.get(EVENT) instanceof String pattern
-                && (map.size() == 1 || map.size() == 2 && map.get(FIELD) instanceof String)) {
+                && (map.size() == 1 || (map.size() == 2 && map.get(FIELD) instanceof String))) {
             Object field = map.get(FIELD);
             return event(command, place, pattern, field == null ? "" : (String) field);
         }

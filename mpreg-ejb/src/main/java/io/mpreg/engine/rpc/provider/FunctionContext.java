@@ -60,6 +60,7 @@ final class FunctionContext implements RpcContext {
     }
 
     @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument names T
     public <T> @Nullable T arg(int index, Type type) {
         List<Payload> args = invocation.args();
         if (index < 0 || index >= args.size()) {
@@ -69,6 +70,7 @@ final class FunctionContext implements RpcContext {
     }
 
     @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument names T
     public <T> @Nullable T kwarg(String name, Type type) {
         Payload arg = invocation.kwargs().get(name);
         if (arg == null) {
@@ -78,6 +80,7 @@ final class FunctionContext implements RpcContext {
         return decode("kwargs." + name, arg, type);
     }
 
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument names T
     private <T> @Nullable T decode(String argument, Payload payload, Type type) {
         try {
             return provider.owner().codec().decode(payload, type);

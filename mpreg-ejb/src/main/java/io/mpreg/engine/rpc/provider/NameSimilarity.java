@@ -13,7 +13,7 @@ final class NameSimilarity {
     static boolean near(String written, String known) {
         String last = lastSegment(written);
         return distance(written, known) <= Math.max(2, written.length() / 3)
-                || last.length() > 2 && last.equalsIgnoreCase(lastSegment(known));
+                || (last.length() > 2 && last.equalsIgnoreCase(lastSegment(known)));
     }
 
     private static String lastSegment(String name) {

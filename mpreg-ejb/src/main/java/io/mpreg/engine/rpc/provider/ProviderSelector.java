@@ -8,6 +8,7 @@ import io.mpreg.engine.route.Target;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -137,7 +138,7 @@ public final class ProviderSelector {
     /** Lists every provider of the function, with the reason why it fits or not. */
     public List<RpcPlan.Candidate> candidates(CommandPlan.Requirements required) {
         List<Provider> sorted = new ArrayList<>(registered(required));
-        sorted.sort((one, other) -> compare(other, one));
+        sorted.sort(Collections.reverseOrder(this::compare));
         return sorted.stream()
                 .map(
                         provider -> {

@@ -76,7 +76,7 @@ class CallTimeoutsTest {
             List<Timers.Timer> set = new ArrayList<>();
             for (int i = 0; i < 60; i++) {
                 String name = "" + i;
-                Duration length = Duration.ofMillis(10 * (1 + random.nextInt(3)));
+                Duration length = Duration.ofMillis(10L * (1 + random.nextInt(3)));
                 expected.put(name, clock.nanos() + length.toNanos());
                 set.add(tested.schedule(length, () -> came.put(name, clock.nanos())));
                 int other = random.nextInt(set.size());
