@@ -1,5 +1,7 @@
 package io.mpreg.web;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -12,8 +14,22 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule theWebSeesNoEngine =
-            noClasses().should().dependOnClassesThat().resideInAPackage("io.mpreg.engine..");
+    static final ArchRule theWebSeesOnlyThePortOfTheEngine =
+            noClasses()
+                    .should()
+                    .dependOnClassesThat(
+                            resideInAPackage("io.mpreg.engine..")
+                                    .and(resideOutsideOfPackage("io.mpreg.engine.transport.spi")));
+
+    @ArchTest
+    static final ArchRule socketsKnowNothingOfClientSessions =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.mpreg.web.socket")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(
+                            "io.mpreg.ejb..", "io.mpreg.web.endpoint", "io.mpreg.web.security");
 
     @ArchTest
     static final ArchRule theWebMakesNoThreadsAndAsksNoClock =

@@ -24,7 +24,9 @@ class BrowserClientTest {
 
     @Test
     void speaksTheProtocolToAScriptedNode(@TempDir Path folder) throws Exception {
-        assumeTrue(hasNode(), "there is no Node of version 20 or newer");
+        boolean hasNode = hasNode();
+        assumeTrue(hasNode || System.getenv("CI") != null, "Node.js 20 or newer is missing");
+        assertThat(hasNode).as("CI needs Node.js 20 or newer on the PATH").isTrue();
         copy(Path.of("src/main/webapp/mpreg.js"), folder.resolve("mpreg.mjs"));
         copy(Path.of("src/test/js/mpreg.test.mjs"), folder.resolve("mpreg.test.mjs"));
         File output = folder.resolve("output.txt").toFile();

@@ -20,6 +20,7 @@ public final class CloseCode {
     public static final int POLICY = 1008;
 
     public static final int TOO_BIG = 1009;
+    public static final int INTERNAL_ERROR = 1011;
     public static final int TRY_LATER = 1013;
 
     private static final int LAST_ASSIGNED = 1014;

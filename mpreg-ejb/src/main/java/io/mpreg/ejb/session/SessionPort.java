@@ -1,5 +1,8 @@
 package io.mpreg.ejb.session;
 
+import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+
 /**
  * Where connections come in; injected into endpoints.
  *
@@ -15,5 +18,5 @@ public interface SessionPort {
      *
      * @throws io.mpreg.api.MpregUnavailableException if the node is starting or stopping
      */
-    ClientSession open(Peer peer, Outbound outbound);
+    FrameReceiver open(Peer peer, Channel channel);
 }

@@ -1,7 +1,11 @@
 package io.mpreg.ejb.session;
 
+import io.mpreg.engine.gate.RoleNames;
+import java.security.Principal;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Somebody whom the container has authenticated.
@@ -22,5 +26,14 @@ public record User(String name, Set<String> roles) {
     /** Whether it is nobody. */
     public boolean isNobody() {
         return name.isEmpty();
+    }
+
+    /** Returns the user that the container authenticated, with those roles that the node knows. */
+    public static User of(@Nullable Principal principal, Predicate<String> isInRole) {
+        return principal == null
+                ? NOBODY
+                : new User(
+                        principal.getName(),
+                        Set.copyOf(RoleNames.ALL.stream().filter(isInRole).toList()));
     }
 }

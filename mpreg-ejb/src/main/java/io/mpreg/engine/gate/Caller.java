@@ -35,12 +35,12 @@ public record Caller(String application, String principal, Set<String> roles, Or
 
     /** Whether it may change how the node treats others. */
     public boolean mayOperate() {
-        return isTrusted() || roles.contains("mpreg-admin") || roles.contains("mpreg-operator");
+        return isTrusted() || roles.contains(RoleNames.ADMIN) || roles.contains(RoleNames.OPERATOR);
     }
 
     /** Whether it may look at what concerns others. */
     public boolean mayLook() {
-        return mayOperate() || roles.contains("mpreg-viewer");
+        return mayOperate() || roles.contains(RoleNames.VIEWER);
     }
 
     /* Without a name there is nobody to ask for a role: the node is not secured. */

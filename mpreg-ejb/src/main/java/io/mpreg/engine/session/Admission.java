@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.engine.transport.CircuitBreaker;
+import io.mpreg.wire.ws.CloseCode;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,16 +21,16 @@ final class Admission {
     /** When a client that has too much under way may go on. */
     private static final long RETRY_AFTER_MS = 50;
 
-    private final Session session;
+    private final SessionCore session;
     private final Map<String, Answer> open = new ConcurrentHashMap<>();
     private final AtomicInteger refused = new AtomicInteger();
 
-    Admission(Session session) {
+    Admission(SessionCore session) {
         this.session = session;
     }
 
     /** Files a request among the open ones, or refuses it. */
-    boolean admits(Answer answer, Operations.Passage passage) {
+    boolean admits(Answer answer, BreakerRule rule) {
         int most = session.host().settings().openRequests();
         if (open.size() >= most) {
             refuse(answer, most);
@@ -48,10 +49,10 @@ final class Admission {
             open.remove(answer.id(), answer);
             return false;
         }
-        if (passage != Operations.Passage.BREAKER) {
+        if (rule != BreakerRule.BREAKER) {
             answer.provesNothing();
         }
-        MpregException refusal = refusal(passage);
+        MpregException refusal = refusal(rule);
         if (refusal != null) {
             answer.refuse(refusal);
         }
@@ -63,8 +64,8 @@ final class Admission {
      *
      * @return whether it was refused
      */
-    boolean turnsAway(long number, String op, Operations.Passage passage) {
-        MpregException refusal = refusal(passage);
+    boolean turnsAway(long number, String op, BreakerRule rule) {
+        MpregException refusal = refusal(rule);
         if (refusal == null) {
             return false;
         }
@@ -73,16 +74,16 @@ final class Admission {
     }
 
     /* Null if the breaker lets it through. */
-    private @Nullable MpregException refusal(Operations.Passage passage) {
+    private @Nullable MpregException refusal(BreakerRule rule) {
         CircuitBreaker breaker = session.health().breaker();
-        if (breaker.isClosed() || passage == Operations.Passage.ALWAYS) {
+        if (breaker.isClosed() || rule == BreakerRule.ALWAYS) {
             return null;
         }
         if (breaker.isForced()) {
             return MpregException.of(
                     ErrorCode.UNAVAILABLE, "an operator has opened the breaker of this session");
         }
-        if (passage == Operations.Passage.FINISHES || breaker.allows()) {
+        if (rule == BreakerRule.FINISHES || breaker.allows()) {
             return null;
         }
         session.host().counts().turnedAway();
@@ -108,7 +109,7 @@ final class Admission {
                         "more than " + most + " requests are open", most, RETRY_AFTER_MS));
         if (refused.incrementAndGet() > most) {
             session.close(
-                    Session.POLICY,
+                    CloseCode.POLICY,
                     "more than " + most + " requests beyond the limit of open ones");
         }
     }

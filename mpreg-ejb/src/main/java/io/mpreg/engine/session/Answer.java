@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.Sizes;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.json.JsonWriter;
@@ -26,7 +27,7 @@ final class Answer implements Outgoing {
     private static final AtomicReferenceFieldUpdater<Answer, Object> REPLY =
             AtomicReferenceFieldUpdater.newUpdater(Answer.class, Object.class, "reply");
 
-    private final Session session;
+    private final SessionCore session;
     private final String id;
     private final String op;
     private final long started;
@@ -38,7 +39,7 @@ final class Answer implements Outgoing {
     /**
      * @param started when the request came, by the clock's nanoseconds
      */
-    Answer(Session session, String id, String op, long started) {
+    Answer(SessionCore session, String id, String op, long started) {
         this.session = session;
         this.id = id;
         this.op = op;
@@ -46,7 +47,7 @@ final class Answer implements Outgoing {
     }
 
     /** That to a request which came in a compact form, under a number. */
-    static Answer compact(Session session, long number, String op, long started) {
+    static Answer compact(SessionCore session, long number, String op, long started) {
         return new Answer(session, Long.toString(number, Character.MAX_RADIX), op, started);
     }
 

@@ -43,24 +43,34 @@ final class CacheDesk {
     private static final Set<String> ENVELOPE =
             Set.of("op", "id", "region", "key", "type", "operation", "correlationId");
 
-    private CacheDesk() {}
+    private final SessionCore session;
+    private final Reservations reservations;
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .swift("cache.region", in(CacheDesk::region))
-                .swift("cache.put", in(CacheDesk::put))
-                .swift("cache.get", in(CacheDesk::get))
-                .swift("cache.remove", in(CacheDesk::remove))
-                .swift("cache.invalidate", in(CacheDesk::invalidate))
-                .swift("cache.atomic", in(CacheDesk::atomic))
-                .swift("cache.structure", in(CacheDesk::structure))
-                .swift("cache.release", CacheDesk::release)
-                .slow("cache.scan", in(CacheDesk::scan))
-                .slow("cache.region.remove", in(CacheDesk::removeRegion))
-                .slow("cache.clear", in(CacheDesk::clear))
-                .slow("cache.warm", in(CacheDesk::warm))
-                .slow("cache.check", in(CacheDesk::check))
-                .slow("cache.stats", in(CacheDesk::stats));
+    CacheDesk(SessionCore session) {
+        this.session = session;
+        this.reservations = new Reservations(session.host());
+    }
+
+    /** Releases the session's reservations. */
+    void close() {
+        reservations.close();
+    }
+
+    static void operations(OperationRegistry<CacheDesk> registry) {
+        registry.nonBlocking("cache.region", in(CacheDesk::region))
+                .nonBlocking("cache.put", in(CacheDesk::put))
+                .nonBlocking("cache.get", in(CacheDesk::get))
+                .nonBlocking("cache.remove", in(CacheDesk::remove))
+                .nonBlocking("cache.invalidate", in(CacheDesk::invalidate))
+                .nonBlocking("cache.atomic", in(CacheDesk::atomic))
+                .nonBlocking("cache.structure", in(CacheDesk::structure))
+                .nonBlocking("cache.release", CacheDesk::release)
+                .blocking("cache.scan", in(CacheDesk::scan))
+                .blocking("cache.region.remove", in(CacheDesk::removeRegion))
+                .blocking("cache.clear", in(CacheDesk::clear))
+                .blocking("cache.warm", in(CacheDesk::warm))
+                .blocking("cache.check", in(CacheDesk::check))
+                .blocking("cache.stats", in(CacheDesk::stats));
     }
 
     /** An operation on a region. */
@@ -69,9 +79,9 @@ final class CacheDesk {
         void run(Place place, Fields fields, Answer answer);
     }
 
-    private static Operation<Session> in(Regional operation) {
-        return (session, fields, answer) -> {
-            Place place = Place.of(session, fields);
+    private static Operation<CacheDesk> in(Regional operation) {
+        return (handler, fields, answer) -> {
+            Place place = Place.of(handler.session, handler.reservations, fields);
             Object before = Correlation.enter(place.correlation());
             try {
                 operation.run(place, fields, answer);
@@ -82,14 +92,16 @@ final class CacheDesk {
     }
 
     /** A request's region, and what ties it to others. */
-    private record Place(Session session, CacheClient cache, String correlation) {
+    private record Place(
+            SessionCore session, Reservations reservations, CacheClient cache, String correlation) {
 
-        static Place of(Session session, Fields fields) {
+        static Place of(SessionCore session, Reservations reservations, Fields fields) {
             String correlation =
                     fields.correlationId()
                             .orElseGet(() -> session.host().ulids().next().toString());
             return new Place(
                     session,
+                    reservations,
                     session.client().cache(fields.text("region"), Optional.of(correlation)),
                     correlation);
         }
@@ -154,21 +166,16 @@ final class CacheDesk {
 
     private static PutReceipt keep(
             Place place, String id, String key, Payload value, PutOptions options) {
-        CacheReservation reserved =
-                place.session().desks().reservations().take(id, place.cache().region(), key);
+        CacheReservation reserved = place.reservations().take(id, place.cache().region(), key);
         boolean kept = reserved != null && reserved.keep(value, options);
         return new PutReceipt(
                 kept, place.cache().entry(key).map(entry -> entry.metadata().version()).orElse(0L));
     }
 
-    private static void release(Session session, Fields fields, Answer answer) {
+    private void release(Fields fields, Answer answer) {
         CacheReservation reserved =
-                session.desks()
-                        .reservations()
-                        .take(
-                                fields.text("reservation"),
-                                fields.text("region"),
-                                fields.text("key"));
+                reservations.take(
+                        fields.text("reservation"), fields.text("region"), fields.text("key"));
         if (reserved != null) {
             reserved.close();
         }
@@ -189,9 +196,7 @@ final class CacheDesk {
                 reservation =
                         List.of(
                                 "reservation",
-                                place.session()
-                                        .desks()
-                                        .reservations()
+                                place.reservations()
                                         .add(place.cache().region(), key, options, reserved),
                                 "generation",
                                 reserved.generation());
@@ -220,7 +225,7 @@ final class CacheDesk {
         answer.ok(reply.toArray());
     }
 
-    private static Map<String, Object> metadata(Session session, EntryMetadata metadata) {
+    private static Map<String, Object> metadata(SessionCore session, EntryMetadata metadata) {
         return Frames.object(
                 "version", metadata.version(),
                 "createdAt", session.host().timestamps().text(metadata.createdAt()),
@@ -326,7 +331,7 @@ final class CacheDesk {
     private static Object argument(Fields fields, String name) {
         return switch (name) {
             case "value", "member", "expected", "payload", "commands" -> fields.payload(name);
-            default -> new PayloadCodec().encode(fields.values().get(name));
+            default -> Frames.payload(fields.values().get(name));
         };
     }
 

@@ -32,17 +32,16 @@ final class CallDesk {
 
     private CallDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session.client().rpc())
-                .swift("rpc.call", CallDesk::call)
-                .swift("rpc.cancel", CallDesk::cancel)
-                .slow("rpc.list", CallDesk::list)
-                .slow("rpc.explain", CallDesk::explain)
-                .swift("rpc.submit", CallDesk::submit)
-                .slow("rpc.result", CallDesk::result)
-                .slow("rpc.monitor", CallDesk::monitor)
-                .slow("rpc.active", CallDesk::active)
-                .slow("rpc.analytics", CallDesk::analytics);
+    static void operations(OperationRegistry<RpcClient> registry) {
+        registry.nonBlocking("rpc.call", CallDesk::call)
+                .nonBlocking("rpc.cancel", CallDesk::cancel)
+                .blocking("rpc.list", CallDesk::list)
+                .blocking("rpc.explain", CallDesk::explain)
+                .nonBlocking("rpc.submit", CallDesk::submit)
+                .blocking("rpc.result", CallDesk::result)
+                .blocking("rpc.monitor", CallDesk::monitor)
+                .blocking("rpc.active", CallDesk::active)
+                .blocking("rpc.analytics", CallDesk::analytics);
     }
 
     private static void call(RpcClient rpc, Fields fields, Answer answer) {

@@ -13,15 +13,14 @@ final class ClusterDesk {
 
     private ClusterDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .swift("cluster.members", ClusterDesk::members)
-                .slow("cluster.catalog", ClusterDesk::catalog)
-                .swift("federation.status", ClusterDesk::federation)
-                .swift("federation.rules", (s, f, answer) -> answer.ok("rules", List.of()));
+    static void operations(OperationRegistry<SessionCore> registry) {
+        registry.nonBlocking("cluster.members", ClusterDesk::members)
+                .blocking("cluster.catalog", ClusterDesk::catalog)
+                .nonBlocking("federation.status", ClusterDesk::federation)
+                .nonBlocking("federation.rules", (s, f, answer) -> answer.ok("rules", List.of()));
     }
 
-    private static void members(Session session, Fields fields, Answer answer) {
+    private static void members(SessionCore session, Fields fields, Answer answer) {
         NodeInfo node = session.host().node();
         answer.ok(
                 "cluster",
@@ -36,7 +35,7 @@ final class ClusterDesk {
                                 "self", true)));
     }
 
-    private static void catalog(Session session, Fields fields, Answer answer) {
+    private static void catalog(SessionCore session, Fields fields, Answer answer) {
         String kind = fields.text("kind", "");
         if (!kind.isEmpty() && !KINDS.contains(kind)) {
             throw fields.wrong("kind", "'" + Fields.shortened(kind) + "' is none of " + KINDS);
@@ -65,7 +64,7 @@ final class ClusterDesk {
         answer.ok("entries", entries);
     }
 
-    private static Map<String, Object> entry(Session session, String kind, String name) {
+    private static Map<String, Object> entry(SessionCore session, String kind, String name) {
         return Frames.object(
                 "kind",
                 kind,
@@ -78,13 +77,13 @@ final class ClusterDesk {
     }
 
     private static Map<String, Object> entry(
-            Session session, String kind, String name, String version) {
+            SessionCore session, String kind, String name, String version) {
         Map<String, Object> entry = entry(session, kind, name);
         entry.put("version", version);
         return entry;
     }
 
-    private static void federation(Session session, Fields fields, Answer answer) {
+    private static void federation(SessionCore session, Fields fields, Answer answer) {
         answer.ok(
                 "cluster", session.host().node().cluster(),
                 "enabled", false,

@@ -31,15 +31,19 @@ final class CompactMessages {
     /** How many long messages of the greatest length may be under way at a time. */
     private static final int TOGETHER = 4;
 
-    private final Session session;
+    private final SessionCore session;
+    private final Desks handlers;
+    private final ObjectMessages json;
     private final Holding held;
     private @Nullable Assembly parts;
 
     /** Made with the first frame; safe for use by any number of threads. */
     private volatile @Nullable Texts texts;
 
-    CompactMessages(Session session) {
+    CompactMessages(SessionCore session, Desks handlers, ObjectMessages json) {
         this.session = session;
+        this.handlers = handlers;
+        this.json = json;
         this.held = new Holding(session.host().waiting());
     }
 
@@ -109,7 +113,7 @@ final class CompactMessages {
         session.wellFormed();
         if (!session.health().breaker().isClosed()) {
             run.end();
-            if (!passes(number, "publish", Operations.Passage.BREAKER)) {
+            if (!passes(number, "publish", BreakerRule.BREAKER)) {
                 return;
             }
         }
@@ -118,19 +122,19 @@ final class CompactMessages {
 
     private void other(int type, BinaryReader in) {
         switch (type) {
-            case MessageType.JSON -> session.json(in.rest());
+            case MessageType.JSON -> json.take(in.rest());
             case MessageType.PUBLISH -> {
                 long number = in.number();
                 Publication publication = PublishForm.publication(in);
-                if (passes(number, "publish", Operations.Passage.BREAKER)) {
-                    session.desks().topics().publish(number, publication);
+                if (passes(number, "publish", BreakerRule.BREAKER)) {
+                    TopicDesk.publish(session, number, publication);
                 }
                 session.wellFormed();
             }
             case MessageType.SEND -> {
                 long number = in.number();
                 QueueForm.Addressed addressed = QueueForm.addressed(in);
-                if (passes(number, "queue.send", Operations.Passage.BREAKER)) {
+                if (passes(number, "queue.send", BreakerRule.BREAKER)) {
                     QueueDesk.send(session, number, addressed);
                 }
                 session.wellFormed();
@@ -138,16 +142,16 @@ final class CompactMessages {
             case MessageType.ACK -> {
                 long number = in.number();
                 String delivery = in.text();
-                if (passes(number, "queue.ack", Operations.Passage.FINISHES)) {
-                    session.desks().consumers().ack(number, delivery);
+                if (passes(number, "queue.ack", BreakerRule.FINISHES)) {
+                    handlers.consumers().ack(number, delivery);
                 }
                 session.wellFormed();
             }
             case MessageType.ACKS -> {
                 long number = in.number();
                 List<String> deliveries = QueueForm.acknowledged(in);
-                if (passes(number, "queue.ack", Operations.Passage.FINISHES)) {
-                    session.desks().consumers().ack(number, deliveries);
+                if (passes(number, "queue.ack", BreakerRule.FINISHES)) {
+                    handlers.consumers().ack(number, deliveries);
                 }
                 session.wellFormed();
             }
@@ -171,8 +175,8 @@ final class CompactMessages {
         }
     }
 
-    private boolean passes(long number, String op, Operations.Passage passage) {
-        return !session.admission().turnsAway(number, op, passage);
+    private boolean passes(long number, String op, BreakerRule rule) {
+        return !session.admission().turnsAway(number, op, rule);
     }
 
     /** Refuses what a frame asked of which there is only the beginning. */
@@ -263,7 +267,7 @@ final class CompactMessages {
         Answer answer =
                 Answer.compact(
                         session, number, "rpc.call", session.host().platform().clock().nanos());
-        if (session.admission().admits(answer, Operations.Passage.BREAKER)) {
+        if (session.admission().admits(answer, BreakerRule.BREAKER)) {
             session.inOrder(
                     () ->
                             session.carryOut(
@@ -277,7 +281,7 @@ final class CompactMessages {
 
     private void returned(InvokeForm.Returned returned) {
         session.inOrder(
-                () -> session.desks().providers().returned(returned),
+                () -> handlers.providers().returned(returned),
                 refusal -> session.host().counts().malformed());
     }
 }

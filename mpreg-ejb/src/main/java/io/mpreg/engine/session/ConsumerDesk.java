@@ -23,24 +23,23 @@ import org.jspecify.annotations.Nullable;
 /** The consumers of one session, and their deliveries that are not settled. */
 final class ConsumerDesk {
 
-    private final Session session;
+    private final SessionCore session;
     private final Map<String, Intake> consumers = new ConcurrentHashMap<>();
     private final Map<String, Intake> deliveries = new ConcurrentHashMap<>();
 
     /** Those that are cancelled, with deliveries that the client may still settle. */
     private final ArrayDeque<Intake> leaving = new ArrayDeque<>(0);
 
-    ConsumerDesk(Session session) {
+    ConsumerDesk(SessionCore session) {
         this.session = session;
     }
 
-    static void operations(Operations all) {
-        all.family(session -> session.desks().consumers())
-                .slow("queue.consume", ConsumerDesk::consume)
-                .slow("queue.cancel", ConsumerDesk::cancel)
-                .swift("queue.ack", ConsumerDesk::ack)
-                .swift("queue.nack", ConsumerDesk::nack)
-                .swift("queue.extend", ConsumerDesk::extend);
+    static void operations(OperationRegistry<ConsumerDesk> registry) {
+        registry.blocking("queue.consume", ConsumerDesk::consume)
+                .blocking("queue.cancel", ConsumerDesk::cancel)
+                .nonBlocking("queue.ack", ConsumerDesk::ack)
+                .nonBlocking("queue.nack", ConsumerDesk::nack)
+                .nonBlocking("queue.extend", ConsumerDesk::extend);
     }
 
     private void consume(Fields fields, Answer answer) {
@@ -49,7 +48,8 @@ final class ConsumerDesk {
                         .orElseGet(() -> session.host().ulids().next().toString());
         session.admission().registers("consumers", consumers, id);
         int prefetch = Math.min(fields.whole("prefetch", 0, 1), ConsumerSpec.MOST_PREFETCH);
-        Intake intake = new Intake(session, id, fields.flag("autoAck", false), deliveries);
+        Intake intake =
+                new Intake(session, id, fields.flag("autoAck", false), consumers, deliveries);
         ConsumerSpec spec =
                 new ConsumerSpec(
                         fields.text("queue"),
@@ -103,12 +103,6 @@ final class ConsumerDesk {
                 first.forget();
             }
         }
-    }
-
-    /** The node has ended it. */
-    void forget(Intake intake) {
-        consumers.remove(intake.id(), intake);
-        intake.forget();
     }
 
     void credit(String id, int n) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.session;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.Sizes;
 import io.mpreg.wire.json.JsonWriter;
 
 /**

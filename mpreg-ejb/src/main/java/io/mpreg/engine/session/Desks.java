@@ -9,14 +9,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Desks {
 
-    private final Session session;
+    private final SessionCore session;
     private volatile @Nullable TopicDesk topics;
     private volatile @Nullable ConsumerDesk consumers;
     private volatile @Nullable ProviderDesk providers;
-    private volatile @Nullable Reservations reservations;
+    private volatile @Nullable CacheDesk cache;
 
-    Desks(Session session) {
+    Desks(SessionCore session) {
         this.session = session;
+    }
+
+    SessionCore session() {
+        return session;
     }
 
     TopicDesk topics() {
@@ -58,19 +62,19 @@ final class Desks {
         }
     }
 
-    Reservations reservations() {
-        Reservations known = reservations;
+    CacheDesk cache() {
+        CacheDesk known = cache;
         if (known != null) {
             return known;
         }
         synchronized (this) {
-            if (reservations == null) {
-                reservations = new Reservations(session.host());
+            if (cache == null) {
+                cache = new CacheDesk(session);
                 if (session.isOver()) {
-                    reservations.close();
+                    cache.close();
                 }
             }
-            return reservations;
+            return cache;
         }
     }
 
@@ -85,8 +89,8 @@ final class Desks {
         if (providers != null) {
             providers.close();
         }
-        if (reservations != null) {
-            reservations.close();
+        if (cache != null) {
+            cache.close();
         }
     }
 }

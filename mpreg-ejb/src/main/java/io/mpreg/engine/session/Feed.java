@@ -7,10 +7,10 @@ import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.transport.Outgoing;
-import io.mpreg.engine.transport.PushSeries;
+import io.mpreg.engine.transport.Recipient;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class Feed implements BatchedListener {
+final class Feed extends Recipient implements BatchedListener {
 
     private static final Logger LOG = System.getLogger(Feed.class.getName());
     private static final int FEWEST = 8;
@@ -30,10 +30,9 @@ final class Feed implements BatchedListener {
     /** Into how many messages the window is divided before their size is known. */
     private static final int GUESS = 128;
 
-    private final Session session;
-    private final String id;
+    private final SessionCore session;
+    private final Map<String, Feed> feeds;
     private final String tag;
-    private final boolean joined;
     private final Allowance allowance;
     private volatile boolean live = true;
 
@@ -41,9 +40,6 @@ final class Feed implements BatchedListener {
 
     /** About how many bytes a message has; set by the one who delivers. */
     private volatile int size;
-
-    /** Where its last message stands in the outbox; guarded by that one's lock. */
-    private long place = -1;
 
     // Guarded by this.
     private @Nullable Subscription subscription;
@@ -54,10 +50,16 @@ final class Feed implements BatchedListener {
      * @param credit how many messages the client allows; as many as there are if empty
      * @param joined whether the client understands messages of several subscriptions
      */
-    Feed(Session session, String id, String tag, OptionalInt credit, boolean joined) {
-        this.joined = joined && session.isBinary();
+    Feed(
+            SessionCore session,
+            Map<String, Feed> feeds,
+            String id,
+            String tag,
+            OptionalInt credit,
+            boolean joined) {
+        super(id, session.isBinary(), joined, session.host().timestamps());
         this.session = session;
-        this.id = id;
+        this.feeds = feeds;
         this.tag = tag;
         this.allowance = new Allowance(credit);
         this.size = session.host().settings().windowBytes() / GUESS;
@@ -77,10 +79,6 @@ final class Feed implements BatchedListener {
         }
     }
 
-    String id() {
-        return id;
-    }
-
     @Override
     public String client() {
         return session.name();
@@ -98,7 +96,8 @@ final class Feed implements BatchedListener {
      * Whether a message that waits for the connection is still to go. What came before another
      * subscription took the id goes to that one, if it wants it.
      */
-    boolean wants(UnifiedMessage message) {
+    @Override
+    protected boolean wants(UnifiedMessage message) {
         Successor by = successor;
         return live || by != null && by.covers(message) && by.feed.wants(message);
     }
@@ -116,7 +115,7 @@ final class Feed implements BatchedListener {
     }
 
     private void tell(MpregException why) {
-        session.desks().topics().forget(this);
+        feeds.remove(id(), this);
         session.send(new Ended(this, why), false);
     }
 
@@ -129,12 +128,14 @@ final class Feed implements BatchedListener {
     @Override
     public void onMessages(MessageBatch batch) {
         long bytes = 0;
+        int replayed = 0;
         for (int i = 0; i < batch.count(); i++) {
-            bytes += Push.size(session, id, batch.get(i));
+            bytes += sizeOf(batch.get(i));
+            replayed += batch.isReplayed(i) ? 1 : 0;
         }
         int mean = (int) (bytes / batch.count());
         size = Math.max(1, (size * 7 + mean) >>> 3);
-        session.push(new Pushes(this, batch));
+        session.push(this, batch::get, batch.count(), replayed);
     }
 
     /* What a frame publishes goes to the outboxes at once, which send when it is through. */
@@ -143,13 +144,9 @@ final class Feed implements BatchedListener {
         return session.host().cork().isIn();
     }
 
-    /** Whether its messages may go together with those of others. */
-    boolean isJoined() {
-        return joined;
-    }
-
     /** So many messages left the outbox. */
-    void left(int messages) {
+    @Override
+    protected void left(int messages) {
         if (allowance.left(messages)) {
             replenish();
         }
@@ -178,7 +175,7 @@ final class Feed implements BatchedListener {
         } catch (MpregException e) {
             LOG.log(
                     Level.DEBUG,
-                    "subscription " + LogText.of(id) + " takes no more credit",
+                    "subscription " + LogText.of(id()) + " takes no more credit",
                     LogText.of(e));
         }
     }
@@ -209,7 +206,7 @@ final class Feed implements BatchedListener {
         } catch (RuntimeException e) {
             LOG.log(
                     Level.WARNING,
-                    "subscription " + LogText.of(id) + " did not end well",
+                    "subscription " + LogText.of(id()) + " did not end well",
                     LogText.of(e));
         }
         return true;
@@ -225,39 +222,6 @@ final class Feed implements BatchedListener {
     private record Successor(Feed feed, Subscription made) {
         boolean covers(UnifiedMessage message) {
             return made instanceof LocalSubscription local && local.covers(message);
-        }
-    }
-
-    /** What came in one go, on its way to the outbox. */
-    private record Pushes(Feed feed, MessageBatch batch) implements PushSeries {
-
-        @Override
-        public int count() {
-            return batch.count();
-        }
-
-        @Override
-        public long after() {
-            return feed.joined ? feed.place : Long.MAX_VALUE;
-        }
-
-        @Override
-        public void placed(long place) {
-            feed.place = place;
-        }
-
-        @Override
-        public int join(int index, Outgoing waiting) {
-            return waiting instanceof Push push && !batch.isReplayed(index)
-                    ? push.join(batch.get(index), feed)
-                    : -1;
-        }
-
-        @Override
-        public Outgoing push(int index, @Nullable Outgoing before) {
-            Audience known = before instanceof Push push ? push.audience() : null;
-            Audience audience = known != null && known.begins(feed) ? known : new Audience(feed);
-            return new Push(feed.session, audience, batch.get(index), batch.isReplayed(index));
         }
     }
 }

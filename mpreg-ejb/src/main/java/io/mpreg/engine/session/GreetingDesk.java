@@ -13,14 +13,14 @@ final class GreetingDesk {
 
     private GreetingDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .swift("hello", GreetingDesk::hello)
-                .swift("ping", (session, fields, answer) -> answer.ok())
-                .swift("credit", GreetingDesk::credit);
+    static void operations(OperationRegistry<Desks> registry) {
+        registry.nonBlocking("hello", GreetingDesk::hello)
+                .nonBlocking("ping", (handlers, fields, answer) -> answer.ok())
+                .nonBlocking("credit", GreetingDesk::credit);
     }
 
-    private static void hello(Session session, Fields fields, Answer answer) {
+    private static void hello(Desks handlers, Fields fields, Answer answer) {
+        SessionCore session = handlers.session();
         fields.optionalText("client").ifPresent(session::named);
         if (session.isBinary()) {
             session.features(Set.copyOf(fields.texts("features")), fields.whole("packFrom", 0, 0));
@@ -33,7 +33,7 @@ final class GreetingDesk {
         answer.ok(reply.toArray());
     }
 
-    private static Object[] greeting(Session session) {
+    private static Object[] greeting(SessionCore session) {
         NodeInfo node = session.host().node();
         SessionSettings settings = session.host().settings();
         return new Object[] {
@@ -60,16 +60,16 @@ final class GreetingDesk {
         };
     }
 
-    private static void credit(Session session, Fields fields, Answer answer) {
+    private static void credit(Desks handlers, Fields fields, Answer answer) {
         boolean subscription = fields.has("subscription");
         if (subscription == fields.has("consumer")) {
             throw fields.wrong("subscription", "either it or a consumer must be named");
         }
         int n = fields.whole("n", 1);
         if (subscription) {
-            session.desks().topics().credit(fields.text("subscription"), n);
+            handlers.topics().credit(fields.text("subscription"), n);
         } else {
-            session.desks().consumers().credit(fields.text("consumer"), n);
+            handlers.consumers().credit(fields.text("consumer"), n);
         }
         answer.ok();
     }

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.Departures;
 import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.Sizes;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.QueueForm;
@@ -36,27 +37,34 @@ final class Intake implements DeliveryListener<Payload> {
 
     private static final int UNKNOWN_PREFETCH = 1024;
 
-    private final Session session;
+    private final SessionCore session;
     private final String id;
     private final boolean autoAck;
+    private final Map<String, Intake> consumers;
     private final Map<String, Intake> index;
     private volatile boolean live = true;
     private @Nullable MpregException failure;
 
     // Guarded by this.
     private @Nullable Consumer consumer;
-    private @Nullable ArrayDeque<Push> held = new ArrayDeque<>(2);
+    private @Nullable ArrayDeque<DeliveryPush> held = new ArrayDeque<>(2);
     private final Map<String, Delivery<Payload>> unsettled = new LinkedHashMap<>();
-    private final Window<Push> window;
+    private final Window<DeliveryPush> window;
     private long prefetch = UNKNOWN_PREFETCH;
 
     /**
      * @param index who has a delivery, by its id
      */
-    Intake(Session session, String id, boolean autoAck, Map<String, Intake> index) {
+    Intake(
+            SessionCore session,
+            String id,
+            boolean autoAck,
+            Map<String, Intake> consumers,
+            Map<String, Intake> index) {
         this.session = session;
         this.id = id;
         this.autoAck = autoAck;
+        this.consumers = consumers;
         this.index = index;
         this.window = new Window<>(session.host().settings().windowBytes());
     }
@@ -96,7 +104,8 @@ final class Intake implements DeliveryListener<Payload> {
     }
 
     private void tell(MpregException why) {
-        session.desks().consumers().forget(this);
+        consumers.remove(id, this);
+        forget();
         session.send(new ConsumerEnded(this, why), false);
     }
 
@@ -104,7 +113,7 @@ final class Intake implements DeliveryListener<Payload> {
     void open() {
         synchronized (this) {
             // Those that come meanwhile go out behind these.
-            Push push;
+            DeliveryPush push;
             while (held != null && (push = held.pollFirst()) != null) {
                 if (window.admits(push)) {
                     session.send(push, false);
@@ -136,7 +145,7 @@ final class Intake implements DeliveryListener<Payload> {
     @Override
     public void onDelivery(Delivery<Payload> delivery) {
         String handle = delivery.id();
-        Push push = new Push(this, delivery, handle);
+        DeliveryPush push = new DeliveryPush(this, delivery, handle);
         String forgotten = null;
         boolean goes = false;
         boolean wanted;
@@ -171,7 +180,7 @@ final class Intake implements DeliveryListener<Payload> {
 
     /* What waited for the window goes out as far as there is room. */
     private synchronized void refill() {
-        Push next;
+        DeliveryPush next;
         while (held == null && (next = window.next()) != null) {
             // Of one that is cancelled they are given back when the outbox leaves them out.
             session.send(next, false);
@@ -237,7 +246,7 @@ final class Intake implements DeliveryListener<Payload> {
     }
 
     /** One delivery on its way. */
-    private static final class Push implements Outgoing {
+    private static final class DeliveryPush implements Outgoing {
 
         private static final int ENVELOPE = 260;
 
@@ -247,7 +256,7 @@ final class Intake implements DeliveryListener<Payload> {
         private final int size;
         private volatile boolean written;
 
-        Push(Intake intake, Delivery<Payload> delivery, String handle) {
+        DeliveryPush(Intake intake, Delivery<Payload> delivery, String handle) {
             this.handle = handle;
             this.intake = intake;
             this.delivery = delivery;

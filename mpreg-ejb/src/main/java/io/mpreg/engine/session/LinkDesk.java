@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.transport.HealthReading;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +22,14 @@ final class LinkDesk {
 
     private LinkDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .slow("transport.breakers", LinkDesk::breakers)
-                .swift("transport.breaker", LinkDesk::breaker);
+    static void operations(OperationRegistry<SessionCore> registry) {
+        registry.blocking("transport.breakers", LinkDesk::breakers)
+                .nonBlocking("transport.breaker", LinkDesk::breaker);
     }
 
-    private static void breakers(Session session, Fields fields, Answer answer) {
+    private static void breakers(SessionCore session, Fields fields, Answer answer) {
         Caller caller = session.caller();
-        admit(caller, caller.mayLook(), "mpreg-viewer");
+        admit(caller, caller.mayLook(), RoleNames.VIEWER);
         List<Map<String, Object>> shown =
                 session.host().open().stream()
                         .limit(fields.whole("limit", SHOWN, 1))
@@ -38,7 +38,7 @@ final class LinkDesk {
         answer.ok("breakers", shown);
     }
 
-    private static Map<String, Object> shown(Session session) {
+    private static Map<String, Object> shown(SessionCore session) {
         HealthReading health = session.health().read();
         return Frames.object(
                 "session", session.id(),
@@ -55,12 +55,12 @@ final class LinkDesk {
                 "p99Ms", health.p99Ms());
     }
 
-    private static void breaker(Session session, Fields fields, Answer answer) {
+    private static void breaker(SessionCore session, Fields fields, Answer answer) {
         Caller caller = session.caller();
-        admit(caller, caller.mayOperate(), "mpreg-operator");
+        admit(caller, caller.mayOperate(), RoleNames.OPERATOR);
         String id = fields.text("session");
         Action action = fields.choice("action", Action.class, Action.RESET);
-        Session concerned =
+        SessionCore concerned =
                 session.host().open().stream()
                         .filter(open -> open.id().equals(id))
                         .findFirst()

@@ -16,14 +16,13 @@ final class MonitorDesk {
 
     private MonitorDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .slow("monitor.health", MonitorDesk::health)
-                .slow("monitor.metrics", MonitorDesk::metrics)
-                .slow("monitor.timeline", MonitorDesk::timeline);
+    static void operations(OperationRegistry<SessionCore> registry) {
+        registry.blocking("monitor.health", MonitorDesk::health)
+                .blocking("monitor.metrics", MonitorDesk::metrics)
+                .blocking("monitor.timeline", MonitorDesk::timeline);
     }
 
-    private static void health(Session session, Fields fields, Answer answer) {
+    private static void health(SessionCore session, Fields fields, Answer answer) {
         HealthReport report = session.client().monitor().health();
         Map<String, Object> systems = new LinkedHashMap<>();
         new TreeMap<>(report.systems())
@@ -52,11 +51,11 @@ final class MonitorDesk {
                 "p95Ms", Math.round(health.p95Ms()));
     }
 
-    private static void metrics(Session session, Fields fields, Answer answer) {
+    private static void metrics(SessionCore session, Fields fields, Answer answer) {
         answer.ok("metrics", new TreeMap<>(session.client().monitor().metrics()));
     }
 
-    private static void timeline(Session session, Fields fields, Answer answer) {
+    private static void timeline(SessionCore session, Fields fields, Answer answer) {
         List<String> given =
                 List.of("trackingId", "correlationId", "messageId").stream()
                         .filter(fields::has)
@@ -80,7 +79,7 @@ final class MonitorDesk {
         answer.ok("events", events.stream().map(event -> event(session, event)).toList());
     }
 
-    private static Map<String, Object> event(Session session, MonitorEvent event) {
+    private static Map<String, Object> event(SessionCore session, MonitorEvent event) {
         return Frames.object(
                 "trackingId", event.trackingId(),
                 "correlationId", event.correlationId(),

@@ -26,10 +26,14 @@ final class ObjectMessages {
     /** Where the ids of a frame are looked for that is left out. */
     private static final int BEGINNING = 4 << 10;
 
-    private final Session session;
+    private final SessionCore session;
+    private final Desks handlers;
+    private final Operations operations;
 
-    ObjectMessages(Session session) {
+    ObjectMessages(SessionCore session, Desks handlers, Operations operations) {
         this.session = session;
+        this.handlers = handlers;
+        this.operations = operations;
     }
 
     /** Takes an object, or an array of them. */
@@ -124,12 +128,12 @@ final class ObjectMessages {
     private void request(String op, String requestId, Fields fields) {
         Answer answer =
                 new Answer(session, requestId, op, session.host().platform().clock().nanos());
-        Operations.Entry entry = session.host().operations().find(op);
+        Operations.Entry entry = operations.find(op);
         if (entry == null) {
             answer.fail(fields.wrong("op", "'" + Fields.shortened(op) + "' is unknown"));
             return;
         }
-        if (!session.admission().admits(answer, entry.passage())) {
+        if (!session.admission().admits(answer, entry.rule())) {
             return;
         }
         if (entry.mayBlock()) {
@@ -140,6 +144,6 @@ final class ObjectMessages {
     }
 
     private void run(Operations.Entry entry, Fields fields, Answer answer) {
-        session.carryOut(answer, () -> entry.operation().run(session, fields, answer));
+        session.carryOut(answer, () -> entry.operation().run(handlers, fields, answer));
     }
 }

@@ -3,10 +3,10 @@ package io.mpreg.engine.session;
 /**
  * Carries out one operation of the protocol.
  *
- * @param <D> the part of a session that it belongs to
+ * @param <H> the part of a session that it belongs to
  */
 @FunctionalInterface
-interface Operation<D> {
+interface Operation<H> {
 
     /**
      * Carries a request out, or begins to.
@@ -14,5 +14,5 @@ interface Operation<D> {
      * @param answer takes the reply, now or later
      * @throws RuntimeException what the reply should tell instead
      */
-    void run(D desk, Fields fields, Answer answer);
+    void run(H handler, Fields fields, Answer answer);
 }

@@ -13,16 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Operations {
 
-    /** What an operation needs to be carried out while the breaker of its session is open. */
-    enum Passage {
-        /** Nothing: signs of life, and what operators need. */
-        ALWAYS,
-        /** That no operator has opened it: what ends work that was begun, or only looks. */
-        FINISHES,
-        /** The breaker has to let it through. */
-        BREAKER
-    }
-
     private static final Set<String> FINISHING =
             Set.of(
                     "credit",
@@ -36,13 +26,13 @@ final class Operations {
                     "rpc.return",
                     "rpc.unregister");
 
-    private static Passage passage(String op) {
+    private static BreakerRule rule(String op) {
         if (op.equals("hello") || op.equals("ping") || op.startsWith("transport.")) {
-            return Passage.ALWAYS;
+            return BreakerRule.ALWAYS;
         }
         return op.startsWith("monitor.") || FINISHING.contains(op)
-                ? Passage.FINISHES
-                : Passage.BREAKER;
+                ? BreakerRule.FINISHES
+                : BreakerRule.BREAKER;
     }
 
     private final Map<String, Entry> entries = new HashMap<>();
@@ -50,17 +40,17 @@ final class Operations {
     /** All there are. */
     static Operations all() {
         Operations all = new Operations();
-        GreetingDesk.operations(all);
-        TopicDesk.operations(all);
-        QueueDesk.operations(all);
-        ConsumerDesk.operations(all);
-        CallDesk.operations(all);
-        ProviderDesk.operations(all);
-        CacheDesk.operations(all);
-        RouteDesk.operations(all);
-        MonitorDesk.operations(all);
-        ClusterDesk.operations(all);
-        LinkDesk.operations(all);
+        GreetingDesk.operations(all.on(Function.identity()));
+        TopicDesk.operations(all.on(Desks::topics));
+        QueueDesk.operations(all.on(Desks::session));
+        ConsumerDesk.operations(all.on(Desks::consumers));
+        CallDesk.operations(all.on(handlers -> handlers.session().client().rpc()));
+        ProviderDesk.operations(all.on(Desks::providers));
+        CacheDesk.operations(all.on(Desks::cache));
+        RouteDesk.operations(all.on(Desks::session));
+        MonitorDesk.operations(all.on(Desks::session));
+        ClusterDesk.operations(all.on(Desks::session));
+        LinkDesk.operations(all.on(Desks::session));
         return all;
     }
 
@@ -68,50 +58,48 @@ final class Operations {
      * An operation.
      *
      * @param mayBlock whether it may wait for something, or takes long
-     * @param passage what it needs while the breaker is open
+     * @param rule what it needs while the breaker is open
      */
-    record Entry(Operation<Session> operation, boolean mayBlock, Passage passage) {}
-
-    /** Adds to the operations of one part of a session. */
-    static final class Family<D> {
-
-        private final Operations all;
-        private final Function<Session, D> desk;
-
-        private Family(Operations all, Function<Session, D> desk) {
-            this.all = all;
-            this.desk = desk;
-        }
-
-        /** An operation that never waits. */
-        Family<D> swift(String op, Operation<D> operation) {
-            return add(op, operation, false);
-        }
-
-        /** An operation that may wait for something, or takes long. */
-        Family<D> slow(String op, Operation<D> operation) {
-            return add(op, operation, true);
-        }
-
-        private Family<D> add(String op, Operation<D> operation, boolean mayBlock) {
-            Operation<Session> whole =
-                    (session, fields, answer) -> operation.run(desk.apply(session), fields, answer);
-            if (all.entries.put(op, new Entry(whole, mayBlock, passage(op))) != null) {
-                throw new IllegalStateException("two operations '" + op + "'");
-            }
-            return this;
-        }
-    }
-
-    <D> Family<D> family(Function<Session, D> desk) {
-        return new Family<>(this, desk);
-    }
+    record Entry(Operation<Desks> operation, boolean mayBlock, BreakerRule rule) {}
 
     @Nullable Entry find(String op) {
         return entries.get(op);
     }
 
+    private <H> Group<H> on(Function<Desks, H> handler) {
+        return new Group<>(handler);
+    }
+
     Set<String> names() {
         return entries.keySet();
+    }
+
+    /** The operations of one handler. */
+    private final class Group<H> implements OperationRegistry<H> {
+        private final Function<Desks, H> handler;
+
+        Group(Function<Desks, H> handler) {
+            this.handler = handler;
+        }
+
+        @Override
+        public Group<H> nonBlocking(String op, Operation<H> operation) {
+            return add(op, operation, false);
+        }
+
+        @Override
+        public Group<H> blocking(String op, Operation<H> operation) {
+            return add(op, operation, true);
+        }
+
+        private Group<H> add(String op, Operation<H> operation, boolean mayBlock) {
+            Operation<Desks> bound =
+                    (handlers, fields, answer) ->
+                            operation.run(handler.apply(handlers), fields, answer);
+            if (entries.put(op, new Entry(bound, mayBlock, rule(op))) != null) {
+                throw new IllegalStateException("operation '" + op + "' is registered twice");
+            }
+            return this;
+        }
     }
 }

@@ -27,25 +27,24 @@ final class ProviderDesk {
 
     private static final Logger LOG = System.getLogger(ProviderDesk.class.getName());
 
-    private final Session session;
+    private final SessionCore session;
     private final Map<String, RemoteFunction> providers = new ConcurrentHashMap<>();
     private final Map<Long, RemoteInvocation> running = new ConcurrentHashMap<>();
     private final Consumer<CorrelationTracker.Ended<Long>> noted;
 
-    ProviderDesk(Session session) {
+    ProviderDesk(SessionCore session) {
         this.session = session;
         this.noted = this::noted;
     }
 
-    static void operations(Operations all) {
-        all.family(session -> session.desks().providers())
-                .swift("rpc.register", ProviderDesk::register)
-                .swift("rpc.unregister", ProviderDesk::unregister)
-                .swift("rpc.return", ProviderDesk::returned)
-                .swift("rpc.progress", ProviderDesk::progress);
+    static void operations(OperationRegistry<ProviderDesk> registry) {
+        registry.nonBlocking("rpc.register", ProviderDesk::register)
+                .nonBlocking("rpc.unregister", ProviderDesk::unregister)
+                .nonBlocking("rpc.return", ProviderDesk::returned)
+                .nonBlocking("rpc.progress", ProviderDesk::progress);
     }
 
-    Session session() {
+    SessionCore session() {
         return session;
     }
 

@@ -24,7 +24,7 @@ final class PublishRun {
     /** How many bytes of payloads, which are checked meanwhile, are so few that others can wait. */
     private static final long MOST_BYTES = 64 << 10;
 
-    private final Session session;
+    private final SessionCore session;
     private final Burst burst;
 
     /** What is to be said when others may publish. */
@@ -41,7 +41,7 @@ final class PublishRun {
     private long first;
     private int count;
 
-    PublishRun(Session session) {
+    PublishRun(SessionCore session) {
         this.session = session;
         this.burst = session.client().burst();
     }
@@ -55,7 +55,7 @@ final class PublishRun {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
             // It waits for stable storage, which others must not.
             end();
-            session.desks().topics().publish(number, publication);
+            TopicDesk.publish(session, number, publication);
             return;
         }
         if (!begun) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.session;
 
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.ws.CloseCode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,16 +17,13 @@ final class Pulse {
 
     private static final Logger LOG = System.getLogger(Pulse.class.getName());
 
-    /** The other end goes away without a word. */
-    private static final int GOING_AWAY = 1001;
-
-    private final Session session;
+    private final SessionCore session;
     private volatile boolean heard;
     private int missed;
     private volatile boolean stopped;
     private volatile Timers.@Nullable Timer timer;
 
-    Pulse(Session session) {
+    Pulse(SessionCore session) {
         this.session = session;
     }
 
@@ -67,7 +65,9 @@ final class Pulse {
         heard = false;
         Runnable next =
                 missed >= session.host().settings().missedBeats()
-                        ? () -> session.close(GOING_AWAY, missed + " pings were not answered")
+                        ? () ->
+                                session.close(
+                                        CloseCode.GOING_AWAY, missed + " pings were not answered")
                         : session.outbox()::ping;
         try {
             session.host().platform().workers().execute(next);

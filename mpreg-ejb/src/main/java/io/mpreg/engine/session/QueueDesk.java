@@ -18,6 +18,7 @@ import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.Browsing;
+import io.mpreg.engine.transport.Sizes;
 import io.mpreg.wire.bin.QueueForm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,28 +37,27 @@ final class QueueDesk {
 
     private QueueDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .slow("queue.create", QueueDesk::create)
-                .slow("queue.delete", (s, f, a) -> a.ok("deleted", of(s).delete(queue(f))))
-                .slow("queue.purge", (s, f, a) -> a.ok("purged", of(s).purge(queue(f))))
-                .slow("queue.pause", QueueDesk::pause)
-                .slow("queue.resume", QueueDesk::resume)
-                .slow("queue.list", (s, f, a) -> a.ok("queues", of(s).list()))
-                .slow("queue.info", QueueDesk::info)
-                .slow("queue.bind", QueueDesk::bind)
-                .slow("queue.unbind", QueueDesk::unbind)
-                .swift("queue.send", QueueDesk::send)
-                .swift("queue.sendVia", QueueDesk::sendVia)
-                .slow("queue.browse", QueueDesk::browse)
-                .slow("queue.dlq.list", QueueDesk::deadLetters)
-                .slow("queue.dlq.redrive", QueueDesk::redrive)
-                .slow(
+    static void operations(OperationRegistry<SessionCore> registry) {
+        registry.blocking("queue.create", QueueDesk::create)
+                .blocking("queue.delete", (s, f, a) -> a.ok("deleted", of(s).delete(queue(f))))
+                .blocking("queue.purge", (s, f, a) -> a.ok("purged", of(s).purge(queue(f))))
+                .blocking("queue.pause", QueueDesk::pause)
+                .blocking("queue.resume", QueueDesk::resume)
+                .blocking("queue.list", (s, f, a) -> a.ok("queues", of(s).list()))
+                .blocking("queue.info", QueueDesk::info)
+                .blocking("queue.bind", QueueDesk::bind)
+                .blocking("queue.unbind", QueueDesk::unbind)
+                .nonBlocking("queue.send", QueueDesk::send)
+                .nonBlocking("queue.sendVia", QueueDesk::sendVia)
+                .blocking("queue.browse", QueueDesk::browse)
+                .blocking("queue.dlq.list", QueueDesk::deadLetters)
+                .blocking("queue.dlq.redrive", QueueDesk::redrive)
+                .blocking(
                         "queue.dlq.purge",
                         (s, f, a) -> a.ok("purged", of(s).purgeDeadLetters(queue(f))));
     }
 
-    private static QueueClient of(Session session) {
+    private static QueueClient of(SessionCore session) {
         return session.client().queues();
     }
 
@@ -65,7 +65,7 @@ final class QueueDesk {
         return fields.text("queue");
     }
 
-    private static void create(Session session, Fields fields, Answer answer) {
+    private static void create(SessionCore session, Fields fields, Answer answer) {
         QueueSpec spec =
                 new QueueSpec(
                         queue(fields),
@@ -115,17 +115,17 @@ final class QueueDesk {
         return fields.has(name) ? OptionalInt.of(fields.whole(name, least)) : OptionalInt.empty();
     }
 
-    private static void pause(Session session, Fields fields, Answer answer) {
+    private static void pause(SessionCore session, Fields fields, Answer answer) {
         of(session).pause(queue(fields));
         answer.ok();
     }
 
-    private static void resume(Session session, Fields fields, Answer answer) {
+    private static void resume(SessionCore session, Fields fields, Answer answer) {
         of(session).resume(queue(fields));
         answer.ok();
     }
 
-    private static void info(Session session, Fields fields, Answer answer) {
+    private static void info(SessionCore session, Fields fields, Answer answer) {
         String name = queue(fields);
         QueueInfo info =
                 of(session)
@@ -177,7 +177,7 @@ final class QueueDesk {
                                 "p99", stats.processingP99Ms()));
     }
 
-    private static void bind(Session session, Fields fields, Answer answer) {
+    private static void bind(SessionCore session, Fields fields, Answer answer) {
         List<String> patterns = fields.patterns("patterns");
         if (patterns.isEmpty()) {
             throw fields.wrong("patterns", "at least one is needed");
@@ -193,7 +193,7 @@ final class QueueDesk {
         answer.ok();
     }
 
-    private static void unbind(Session session, Fields fields, Answer answer) {
+    private static void unbind(SessionCore session, Fields fields, Answer answer) {
         answer.ok("removed", of(session).unbind(queue(fields), fields.patterns("patterns")));
     }
 
@@ -213,7 +213,7 @@ final class QueueDesk {
                 fields.instant("deliverAt"));
     }
 
-    private static void send(Session session, Fields fields, Answer answer) {
+    private static void send(SessionCore session, Fields fields, Answer answer) {
         answer.later(
                 of(session).sendAsync(queue(fields), session.signature().on(message(fields))),
                 receipt ->
@@ -226,7 +226,7 @@ final class QueueDesk {
     }
 
     /** A message in its compact form. */
-    static void send(Session session, long number, QueueForm.Addressed addressed) {
+    static void send(SessionCore session, long number, QueueForm.Addressed addressed) {
         long started = session.host().platform().clock().nanos();
         session.inOrder(
                 () ->
@@ -247,7 +247,7 @@ final class QueueDesk {
                 refusal -> session.refuse(number, "queue.send", started, refusal));
     }
 
-    private static void sendVia(Session session, Fields fields, Answer answer) {
+    private static void sendVia(SessionCore session, Fields fields, Answer answer) {
         answer.later(
                 of(session)
                         .sendViaAsync(
@@ -265,7 +265,7 @@ final class QueueDesk {
                         });
     }
 
-    private static void browse(Session session, Fields fields, Answer answer) {
+    private static void browse(SessionCore session, Fields fields, Answer answer) {
         Frame messages = new Frame(session);
         Optional<String> cursor =
                 Browsing.waiting(
@@ -292,7 +292,7 @@ final class QueueDesk {
         private final List<Map<String, Object>> messages = new ArrayList<>();
         private long left;
 
-        Frame(Session session) {
+        Frame(SessionCore session) {
             left = Math.min(PAGE, session.host().settings().maxReply()) - ENVELOPE;
         }
 
@@ -314,7 +314,7 @@ final class QueueDesk {
         }
     }
 
-    private static Map<String, Object> waiting(Session session, WaitingMessage message) {
+    private static Map<String, Object> waiting(SessionCore session, WaitingMessage message) {
         return Frames.object(
                 "messageId", message.messageId().toString(),
                 "topic", message.topic().orElse(null),
@@ -325,7 +325,7 @@ final class QueueDesk {
                 "timestamp", session.host().timestamps().text(message.timestamp()));
     }
 
-    private static void deadLetters(Session session, Fields fields, Answer answer) {
+    private static void deadLetters(SessionCore session, Fields fields, Answer answer) {
         Frame messages = new Frame(session);
         Browsing.Page page = page(fields);
         List<Ulid> ids = ids(fields);
@@ -340,7 +340,7 @@ final class QueueDesk {
         messages.answer(answer, cursor);
     }
 
-    private static Map<String, Object> dead(Session session, DeadLetter letter) {
+    private static Map<String, Object> dead(SessionCore session, DeadLetter letter) {
         return Frames.object(
                 "messageId", letter.messageId().toString(),
                 "queue", letter.queue(),
@@ -354,7 +354,7 @@ final class QueueDesk {
                 "diedAt", session.host().timestamps().text(letter.diedAt()));
     }
 
-    private static void redrive(Session session, Fields fields, Answer answer) {
+    private static void redrive(SessionCore session, Fields fields, Answer answer) {
         Fields filter = fields.object("filter").orElse(NOTHING);
         RedriveSpec spec =
                 new RedriveSpec(

@@ -8,6 +8,7 @@ import io.mpreg.api.Value;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.Sizes;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeForm;

@@ -31,9 +31,9 @@ final class Replies {
                     "cache.structure", "ask for a part of the structure, such as a range",
                     "cache.atomic", "keep long values in smaller entries");
 
-    private final Session session;
+    private final SessionCore session;
 
-    Replies(Session session) {
+    Replies(SessionCore session) {
         this.session = session;
     }
 

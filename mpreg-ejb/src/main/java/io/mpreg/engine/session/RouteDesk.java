@@ -27,21 +27,20 @@ final class RouteDesk {
 
     private RouteDesk() {}
 
-    static void operations(Operations all) {
-        all.family(session -> session)
-                .slow("route.explain", RouteDesk::explain)
-                .slow(
+    static void operations(OperationRegistry<SessionCore> registry) {
+        registry.blocking("route.explain", RouteDesk::explain)
+                .blocking(
                         "route.stats",
                         (session, fields, answer) ->
                                 answer.ok(
                                         "stats", new TreeMap<>(session.client().routeStatistics())))
-                .slow(
+                .blocking(
                         "route.policy.put",
                         (s, f, a) -> a.ok("created", s.client().routing().put(policy(f))))
-                .slow(
+                .blocking(
                         "route.policy.remove",
                         (s, f, a) -> a.ok("removed", s.client().routing().remove(f.text("policy"))))
-                .slow(
+                .blocking(
                         "route.policies",
                         (s, f, a) ->
                                 a.ok(
@@ -51,7 +50,7 @@ final class RouteDesk {
                                                 .toList()));
     }
 
-    private static void explain(Session session, Fields fields, Answer answer) {
+    private static void explain(SessionCore session, Fields fields, Answer answer) {
         Optional<MessageKind> kind = fields.choice("kind", MessageKind.class);
         Guarantee guarantee = fields.choice("guarantee", Guarantee.class, Router.assumed(kind));
         Explanation told = session.client().explain(fields.text("topic"), kind, guarantee);

@@ -9,6 +9,7 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.transport.Cork;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.LinkHealth;
+import io.mpreg.engine.transport.Timestamps;
 import io.mpreg.engine.transport.TransportCounts;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,9 +30,8 @@ final class SessionHost {
     private final MemoryBudget memory;
     private final MemoryAccount waiting;
     private final Failures failures;
-    private final Set<Session> open = ConcurrentHashMap.newKeySet();
+    private final Set<SessionCore> open = ConcurrentHashMap.newKeySet();
     private final TransportCounts counts = new TransportCounts();
-    private final Operations operations = Operations.all();
     private final Cork cork = new Cork();
     private final Timestamps timestamps = new Timestamps();
     private final LinkHealth health;
@@ -93,16 +93,12 @@ final class SessionHost {
     }
 
     /** The sessions that are open. */
-    Set<Session> open() {
+    Set<SessionCore> open() {
         return open;
     }
 
     TransportCounts counts() {
         return counts;
-    }
-
-    Operations operations() {
-        return operations;
     }
 
     /** Keeps together what handling one frame makes. */

@@ -9,12 +9,11 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.transport.Channel;
-import io.mpreg.engine.transport.CircuitBreaker;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.LinkHealth;
 import io.mpreg.engine.transport.TransportCounts;
+import io.mpreg.wire.ws.CloseCode;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.ToLongFunction;
@@ -26,11 +25,10 @@ import java.util.function.ToLongFunction;
  */
 public final class Sessions implements AutoCloseable {
 
-    private static final int GOING_AWAY = 1001;
-
     private final SessionHost host;
     private final SessionClients clients;
-    private final Set<Session> open;
+    private final Operations operations = Operations.all();
+    private final Set<SessionCore> open;
     private volatile boolean closed;
 
     public Sessions(
@@ -88,7 +86,7 @@ public final class Sessions implements AutoCloseable {
         monitor.gauge("transport.breakers.open", () -> sum(s -> s.health().isBroken() ? 1 : 0));
     }
 
-    private long sum(ToLongFunction<Session> number) {
+    private long sum(ToLongFunction<SessionCore> number) {
         return open.stream().mapToLong(number).sum();
     }
 
@@ -115,13 +113,13 @@ public final class Sessions implements AutoCloseable {
             throw stopping();
         }
         Session session =
-                new Session(host, caller, clients.client(caller), channel, dialect, open::remove);
-        open.add(session);
+                new Session(host, operations, caller, clients.client(caller), channel, dialect);
+        open.add(session.core());
         if (closed) {
-            session.close(GOING_AWAY, "the node is stopping");
+            session.core().close(CloseCode.GOING_AWAY, "the node is stopping");
             throw stopping();
         }
-        session.begin();
+        session.core().begin();
         return session;
     }
 
@@ -137,14 +135,6 @@ public final class Sessions implements AutoCloseable {
         return task -> executor.execute(() -> host.cork().during(task));
     }
 
-    /** The breaker of a session, to look at, open or reset. */
-    public Optional<CircuitBreaker> breaker(String session) {
-        return open.stream()
-                .filter(one -> one.id().equals(session))
-                .findFirst()
-                .map(one -> one.health().breaker());
-    }
-
     /** How many sessions are open. */
     public int size() {
         return open.size();
@@ -152,9 +142,9 @@ public final class Sessions implements AutoCloseable {
 
     /** Says goodbye to clients over connections; applications in the same process stay. */
     public void leave(String reason) {
-        for (Session session : open) {
+        for (SessionCore session : open) {
             if (session.caller().origin() == Caller.Origin.REMOTE) {
-                session.close(GOING_AWAY, reason);
+                session.close(CloseCode.GOING_AWAY, reason);
             }
         }
     }
@@ -163,8 +153,8 @@ public final class Sessions implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        for (Session session : open) {
-            session.stop(GOING_AWAY, "the node is stopping");
+        for (SessionCore session : open) {
+            session.stop(CloseCode.GOING_AWAY, "the node is stopping");
         }
     }
 }

@@ -25,21 +25,20 @@ final class TopicDesk {
     private static final double MILLIS = 1000;
     private static final double LONGEST_BACKLOG_S = 3_155_760_000.0;
 
-    private final Session session;
+    private final SessionCore session;
     private final TopicClient topics;
     private final Map<String, Feed> feeds = new ConcurrentHashMap<>();
 
-    TopicDesk(Session session) {
+    TopicDesk(SessionCore session) {
         this.session = session;
         this.topics = session.client().topics();
     }
 
-    static void operations(Operations all) {
-        all.family(session -> session.desks().topics())
-                .swift("publish", TopicDesk::publish)
-                .swift("subscribe", TopicDesk::subscribe)
-                .swift("unsubscribe", TopicDesk::unsubscribe)
-                .slow("latest", TopicDesk::latest);
+    static void operations(OperationRegistry<TopicDesk> registry) {
+        registry.nonBlocking("publish", TopicDesk::publish)
+                .nonBlocking("subscribe", TopicDesk::subscribe)
+                .nonBlocking("unsubscribe", TopicDesk::unsubscribe)
+                .blocking("latest", TopicDesk::latest);
     }
 
     private void publish(Fields fields, Answer answer) {
@@ -79,15 +78,18 @@ final class TopicDesk {
     }
 
     /** A publication in its compact form. */
-    void publish(long number, Publication publication) {
+    static void publish(SessionCore session, long number, Publication publication) {
         long started = session.host().platform().clock().nanos();
         session.inOrder(
-                () -> publish(number, publication, started),
+                () -> publish(session, number, publication, started),
                 refusal -> session.refuse(number, "publish", started, refusal));
     }
 
-    private void publish(long number, Publication publication, long started) {
-        topics.publishAsync(session.signature().on(publication))
+    private static void publish(
+            SessionCore session, long number, Publication publication, long started) {
+        session.client()
+                .topics()
+                .publishAsync(session.signature().on(publication))
                 .whenComplete(
                         (receipt, failure) -> {
                             if (failure != null) {
@@ -108,7 +110,13 @@ final class TopicDesk {
                         ? OptionalInt.of(fields.whole("credit", 0))
                         : OptionalInt.empty();
         Feed feed =
-                new Feed(session, id, fields.text("tag", ""), credit, fields.flag("joined", false));
+                new Feed(
+                        session,
+                        feeds,
+                        id,
+                        fields.text("tag", ""),
+                        credit,
+                        fields.flag("joined", false));
         SubscriptionSpec spec =
                 new SubscriptionSpec(
                         Optional.of(id),
@@ -151,11 +159,6 @@ final class TopicDesk {
     private void unsubscribe(Fields fields, Answer answer) {
         Feed feed = feeds.remove(fields.text("subscription"));
         answer.ok("removed", feed != null && feed.unsubscribe());
-    }
-
-    /** The node has ended it. */
-    void forget(Feed feed) {
-        feeds.remove(feed.id(), feed);
     }
 
     void credit(String subscription, int n) {

@@ -1,13 +1,12 @@
 package io.mpreg.engine.transport;
 
 import io.mpreg.engine.memory.MemoryAccount;
-import io.mpreg.wire.bin.PartForm;
-import java.util.ArrayDeque;
+import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntFunction;
 
 /**
  * What waits for the one send that a connection takes at a time. A lone message leaves at once;
@@ -27,13 +26,6 @@ public final class Outbox {
 
     private static final byte[] NOTHING = {};
 
-    /**
-     * So many messages are worth a frame. If all calls that are under way went in one, each end
-     * would be idle while the other one works.
-     */
-    private static final int WORTHWHILE = 24;
-
-    private final OutboxSettings settings;
     private final Framing framing;
     private final Channel channel;
     private final TransportCounts counts;
@@ -41,10 +33,8 @@ public final class Outbox {
     private final Object lock = new Object();
 
     // Guarded by lock.
-    private final ArrayDeque<Outgoing> urgent = new ArrayDeque<>(4);
-    private final PushQueue pushes = new PushQueue();
+    private final FramePlanner planner;
     private final Booking booking;
-    private long bytes;
 
     /** The bytes of the frame under way, apart from those of a message in parts. */
     private long flying;
@@ -52,11 +42,6 @@ public final class Outbox {
     private boolean sending;
     private boolean pingDue;
     private boolean closed;
-    private Dress dress = Dress.NONE;
-    private long transfers;
-
-    /** What is sent in parts; what belongs behind it waits until it is over. */
-    private @Nullable LongMessage dividing;
 
     /**
      * @param account where the bytes that wait are booked
@@ -70,7 +55,7 @@ public final class Outbox {
             TransportCounts counts,
             MemoryAccount account,
             Consumer<Throwable> broken) {
-        this.settings = settings;
+        this.planner = new FramePlanner(settings);
         this.framing = framing;
         this.channel = channel;
         this.counts = counts;
@@ -85,7 +70,7 @@ public final class Outbox {
      * @return false if there is no room for it; nothing is taken then
      */
     public boolean offer(Outgoing message, boolean first) {
-        return take(message, first, 0);
+        return take(message, first, false);
     }
 
     /**
@@ -96,7 +81,7 @@ public final class Outbox {
      * @return false if there is no room for it; nothing is taken then
      */
     public boolean hold(Outgoing message, boolean first) {
-        return take(message, first, settings.batchBytes());
+        return take(message, first, true);
     }
 
     /**
@@ -104,19 +89,18 @@ public final class Outbox {
      *
      * @return false if there was no room for one of them; those behind it are not taken
      */
-    public boolean hold(PushSeries series) {
+    public boolean hold(
+            Recipient to, IntFunction<UnifiedMessage> messages, int count, int replayed) {
         boolean taken = true;
         synchronized (lock) {
             if (closed) {
                 return true;
             }
-            for (int i = 0; i < series.count() && taken; i++) {
-                int more = pushes.join(series, i);
-                bytes += Math.max(0, more);
-                taken = more >= 0 || put(series, i);
+            for (int i = 0; i < count && taken; i++) {
+                taken = planner.addPublication(to, messages.apply(i), i < replayed);
             }
-            booking.holds(bytes + flying);
-            if (sending || bytes < settings.batchBytes()) {
+            booking.holds(planner.bytes() + flying);
+            if (sending || !planner.hasFullFrame()) {
                 return taken;
             }
             sending = true;
@@ -125,16 +109,16 @@ public final class Outbox {
         return taken;
     }
 
-    private boolean take(Outgoing message, boolean first, int enough) {
+    private boolean take(Outgoing message, boolean first, boolean corked) {
         synchronized (lock) {
             if (closed) {
                 return true;
             }
-            if (!put(message, first)) {
+            if (!planner.add(message, first)) {
                 return false;
             }
-            booking.holds(bytes + flying);
-            if (sending || bytes < enough && urgent.size() + pushes.size() < WORTHWHILE) {
+            booking.holds(planner.bytes() + flying);
+            if (sending || (corked && !planner.isWorthAFrame())) {
                 return true;
             }
             sending = true;
@@ -143,41 +127,10 @@ public final class Outbox {
         return true;
     }
 
-    private boolean put(PushSeries series, int index) {
-        Outgoing push = series.push(index, pushes.peekLast());
-        if (!hasRoom(push)) {
-            return false;
-        }
-        series.placed(pushes.addLast(push));
-        bytes += push.size();
-        return true;
-    }
-
-    /* Whether there was room. */
-    private boolean put(Outgoing message, boolean first) {
-        if (!hasRoom(message)) {
-            return false;
-        }
-        if (first) {
-            urgent.addLast(message);
-        } else {
-            pushes.addLast(message);
-        }
-        bytes += message.size();
-        return true;
-    }
-
-    private boolean hasRoom(Outgoing message) {
-        int waiting = urgent.size() + pushes.size();
-        return waiting == 0
-                || waiting < settings.maxMessages()
-                        && bytes + message.size() <= settings.maxBytes();
-    }
-
     /** Sends what waits, unless a send is under way, which takes it along. */
     public void flush() {
         synchronized (lock) {
-            if (sending || urgent.isEmpty() && pushes.isEmpty()) {
+            if (sending || planner.messages() == 0) {
                 return;
             }
             sending = true;
@@ -188,7 +141,7 @@ public final class Outbox {
     /** Says what the other end can undo from now on. */
     public void dress(Dress as) {
         synchronized (lock) {
-            dress = as;
+            planner.dress(as);
         }
         framing.dress(as);
     }
@@ -211,14 +164,14 @@ public final class Outbox {
     /** How many bytes wait. */
     public long bytes() {
         synchronized (lock) {
-            return bytes;
+            return planner.bytes();
         }
     }
 
     /** How many messages wait. */
     public int messages() {
         synchronized (lock) {
-            return urgent.size() + pushes.size();
+            return planner.messages();
         }
     }
 
@@ -226,12 +179,9 @@ public final class Outbox {
     public void close() {
         synchronized (lock) {
             closed = true;
-            bytes = 0;
             flying = 0;
             booking.holds(0);
-            dividing = null;
-            urgent.clear();
-            pushes.clear();
+            planner.clear();
         }
     }
 
@@ -277,19 +227,8 @@ public final class Outbox {
         synchronized (lock) {
             ping = pingDue && !closed;
             pingDue = false;
-            takePart(batch);
-            int most = settings.batchBytes();
-            int taken = take(urgent, batch, 0, pushes.isEmpty() ? most : most - most / 4);
-            if (dividing == null) {
-                taken = take(pushes, batch, taken, most);
-            }
-            bytes -= taken;
-            flying = taken;
-            if (batch.isEmpty()) {
-                // The one that comes next may be long.
-                takePart(batch);
-            }
-            booking.holds(bytes + flying);
+            flying = planner.nextFrame(batch);
+            booking.holds(planner.bytes() + flying);
             sending = ping || !batch.isEmpty();
             if (!sending) {
                 return false;
@@ -299,68 +238,6 @@ public final class Outbox {
             channel.ping();
         }
         return true;
-    }
-
-    private int take(ArrayDeque<Outgoing> from, List<Outgoing> batch, int taken, int most) {
-        int sum = taken;
-        Outgoing message;
-        while ((message = from.peekFirst()) != null
-                && !isLong(message)
-                && fits(message, batch, sum, most)) {
-            batch.add(message);
-            sum += message.size();
-            from.removeFirst();
-        }
-        if (message != null && divided(message)) {
-            from.removeFirst();
-        }
-        return sum;
-    }
-
-    private int take(PushQueue from, List<Outgoing> batch, int taken, int most) {
-        int sum = taken;
-        Outgoing message;
-        while ((message = from.peekFirst()) != null
-                && !isLong(message)
-                && fits(message, batch, sum, most)) {
-            batch.add(message);
-            sum += message.size();
-            from.removeFirst();
-        }
-        if (message != null && divided(message)) {
-            from.removeFirst();
-        }
-        return sum;
-    }
-
-    private boolean isLong(Outgoing message) {
-        return dress.parts() && message.size() > PartForm.LONG;
-    }
-
-    /* Whether it goes in parts from now on; one at a time does. */
-    private boolean divided(Outgoing message) {
-        if (dividing != null || !isLong(message)) {
-            return false;
-        }
-        dividing = new LongMessage(message, ++transfers, dress.packFrom());
-        return true;
-    }
-
-    private void takePart(List<Outgoing> batch) {
-        LongMessage message = dividing;
-        if (message == null) {
-            return;
-        }
-        if (message.isOver()) {
-            dividing = null;
-            bytes -= message.whole();
-        } else {
-            batch.add(message);
-        }
-    }
-
-    private static boolean fits(Outgoing message, List<Outgoing> batch, int sum, int most) {
-        return batch.isEmpty() || sum + message.size() <= most;
     }
 
     private byte[] written(List<Outgoing> batch) {

@@ -10,9 +10,7 @@ import io.mpreg.wire.json.JsonWriter;
  */
 public interface Outgoing {
 
-    /**
-     * About how many bytes it takes, waiting or written; only {@link PushSeries#join} changes it.
-     */
+    /** About how many bytes it takes, waiting or written; only joining changes it. */
     int size();
 
     /** Whether it still makes sense; what does not is left out. */

@@ -70,7 +70,7 @@ class EveryOptionIsUsedTest {
                 .anyMatch(
                         origin ->
                                 origin.startsWith("io.mpreg.engine")
-                                        && !origin.equals("io.mpreg.engine.session"));
+                                        && !origin.startsWith("io.mpreg.engine.session"));
     }
 
     @Test

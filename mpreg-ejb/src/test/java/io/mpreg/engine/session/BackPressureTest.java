@@ -32,8 +32,8 @@ class BackPressureTest {
         healthy.ok("subscribe", "subscription", "s", "patterns", List.of("t"));
         publish(20_000, 100);
         assertThat(healthy.pushes("message")).hasSize(20_000);
-        assertThat(deaf.session.outbox().bytes()).isLessThan(600_000);
-        assertThat(deaf.session.outbox().messages()).isLessThan(1_100);
+        assertThat(deaf.session.core().outbox().bytes()).isLessThan(600_000);
+        assertThat(deaf.session.core().outbox().messages()).isLessThan(1_100);
         assertThat(deaf.closeCode).isZero();
         assertThat(node.exchange.drops()).isNotEmpty();
     }
@@ -43,7 +43,7 @@ class BackPressureTest {
         WireClient deaf = node.connectSlow();
         deaf.ask("subscribe", "subscription", "s", "patterns", List.of("t"));
         publish(300, 200_000);
-        assertThat(deaf.session.outbox().bytes()).isLessThan(30_000_000);
+        assertThat(deaf.session.core().outbox().bytes()).isLessThan(30_000_000);
         assertThat(deaf.closeCode).isZero();
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.engine.transport.CircuitBreaker;
 import java.time.Duration;
 import java.util.List;
@@ -62,12 +63,13 @@ class LinkOperationsTest {
 
     @Test
     void theSameIsAtHandInTheSameProcess() {
-        CircuitBreaker breaker = node.sessions.breaker(client.session.id()).orElseThrow();
+        CircuitBreaker breaker = client.session.core().health().breaker();
         breaker.forceOpen();
         assertThat(client.error("publish", "topic", "t")).isEqualTo("MPREG-1503");
         breaker.reset();
         client.ok("publish", "topic", "t");
-        assertThat(node.sessions.breaker("nobody")).isEmpty();
+        assertThat(client.error("transport.breaker", "session", "nobody"))
+                .isEqualTo(ErrorCode.NOT_FOUND.id());
     }
 
     @Test

@@ -212,7 +212,7 @@ class LongMessageTest {
         assertThat(client.objects.get(client.objects.size() - 1).get("id")).isEqualTo("p");
         int reply = client.types.indexOf(MessageType.JSON);
         assertThat(client.types.subList(reply, client.types.size())).contains(MessageType.PART);
-        assertThat(client.session.outbox().bytes()).isZero();
+        assertThat(client.session.core().outbox().bytes()).isZero();
     }
 
     @Test

@@ -281,7 +281,7 @@ class SessionTest {
         assertThat(details.keySet().toString()).contains("incident", "op");
         assertThat(reply.toString()).contains(details.get("incident").toString());
         assertThat(reply.toString()).doesNotContain("on purpose", "Exception");
-        assertThat(client.session.health().read().successRate()).isLessThan(1);
+        assertThat(client.session.core().health().read().successRate()).isLessThan(1);
     }
 
     @Test

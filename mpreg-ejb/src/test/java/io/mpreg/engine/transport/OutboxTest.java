@@ -2,14 +2,26 @@ package io.mpreg.engine.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
@@ -306,84 +318,93 @@ class OutboxTest {
         }
     }
 
-    /** A push of one of several receivers, each of which must see its own in order. */
-    private static final class Shared implements Outgoing {
-        private final List<Integer> receivers = new ArrayList<>();
-        private final int number;
+    /** A subscription that counts the pushes that have left. */
+    private static final class CountingRecipient extends Recipient {
+        private int left;
 
-        Shared(int receiver, int number) {
-            receivers.add(receiver);
-            this.number = number;
+        CountingRecipient(String id, boolean joinable) {
+            super(id, true, joinable, new Timestamps());
         }
 
         @Override
-        public int size() {
-            return receivers.size();
+        protected boolean wants(UnifiedMessage message) {
+            return true;
         }
 
         @Override
-        public void write(JsonWriter out) {
-            out.value(receivers.stream().map(one -> one * 1_000L + number).toList());
+        protected void left(int messages) {
+            left += messages;
         }
     }
 
-    private record Series(int receiver, List<Integer> numbers, long[] places)
-            implements PushSeries {
+    private static UnifiedMessage publication(int number) {
+        return new UnifiedMessage(
+                new Ulid(0, number),
+                TopicName.of("a"),
+                MessageKind.PUBSUB,
+                Guarantee.FIRE_AND_FORGET,
+                Priority.NORMAL,
+                Payload.NULL,
+                Headers.NONE,
+                Provenance.local(MpregSystem.PUBSUB, "c"),
+                number,
+                UnifiedMessage.NO_DEADLINE);
+    }
 
-        @Override
-        public int count() {
-            return numbers.size();
-        }
-
-        @Override
-        public long after() {
-            return places[receiver];
-        }
-
-        @Override
-        public void placed(long place) {
-            places[receiver] = place;
-        }
-
-        @Override
-        public int join(int index, Outgoing waiting) {
-            if (!(waiting instanceof Shared other) || other.number != numbers.get(index)) {
-                return -1;
-            }
-            other.receivers.add(receiver);
-            return 1;
-        }
-
-        @Override
-        public Outgoing push(int index, @Nullable Outgoing before) {
-            return new Shared(receiver, numbers.get(index));
-        }
+    private Outbox recordingInto(List<Push> written) {
+        return new Outbox(
+                new OutboxSettings(100_000, 1_000_000, 4_000),
+                messages -> {
+                    messages.forEach(message -> written.add((Push) message));
+                    return Json.write(List.of());
+                },
+                line,
+                new TransportCounts(),
+                MemoryBudget.unlimited().account("test"),
+                OutboxTest::unexpected);
     }
 
     @Test
-    void oneMessageOfSeveralReceiversGoesOnceAndOvertakesNothing() {
+    void joinsOnlyLivePublicationsOfJoinableRecipients() {
+        List<Push> written = new ArrayList<>();
+        Outbox shared = recordingInto(written);
+        UnifiedMessage message = publication(1);
+        shared.hold(new CountingRecipient("alone", false), i -> message, 1, 0);
+        shared.hold(new CountingRecipient("replay", true), i -> message, 1, 1);
+        shared.hold(new CountingRecipient("a", true), i -> message, 1, 0);
+        shared.hold(new CountingRecipient("b", true), i -> message, 1, 0);
+        shared.hold(new CountingRecipient("alone2", false), i -> message, 1, 0);
+        shared.hold(new CountingRecipient("replay2", true), i -> message, 1, 1);
+        shared.flush();
+        assertThat(written).extracting(Push::recipientCount).containsExactly(1, 1, 2, 1, 1);
+    }
+
+    @Test
+    void joinedPublicationsReachEachRecipientOnceAndInOrder() {
+        List<UnifiedMessage> all =
+                IntStream.range(0, 1_200).mapToObj(OutboxTest::publication).toList();
+        long joined = 0;
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
-            line.frames.clear();
-            Outbox shared =
-                    new Outbox(
-                            new OutboxSettings(100_000, 1_000_000, 100),
-                            Framing.json(),
-                            line,
-                            new TransportCounts(),
-                            MemoryBudget.unlimited().account("test"),
-                            OutboxTest::unexpected);
+            List<Push> written = new ArrayList<>();
+            Outbox shared = recordingInto(written);
             line.atOnce = random.nextBoolean();
-            long[] places = {-1, -1, -1};
+            List<CountingRecipient> recipients =
+                    IntStream.range(0, 3)
+                            .mapToObj(i -> new CountingRecipient("s" + i, true))
+                            .toList();
+            Map<CountingRecipient, List<UnifiedMessage>> offered = new HashMap<>();
             int[] next = new int[3];
             for (int turn = 0; turn < 30; turn++) {
-                int receiver = random.nextInt(3);
-                List<Integer> batch = new ArrayList<>();
+                int index = random.nextInt(3);
+                List<UnifiedMessage> batch = new ArrayList<>();
                 for (int i = random.nextInt(20); i > 0; i--) {
-                    next[receiver] += random.nextInt(10) == 0 ? 2 : 1;
-                    batch.add(next[receiver]);
+                    next[index] += random.nextInt(10) == 0 ? 2 : 1;
+                    batch.add(all.get(next[index]));
                 }
-                assertThat(shared.hold(new Series(receiver, batch, places))).isTrue();
+                CountingRecipient to = recipients.get(index);
+                offered.computeIfAbsent(to, key -> new ArrayList<>()).addAll(batch);
+                assertThat(shared.hold(to, batch::get, batch.size(), 0)).isTrue();
                 if (random.nextInt(4) == 0) {
                     shared.flush();
                 }
@@ -395,22 +416,25 @@ class OutboxTest {
             while (!line.underWay.isEmpty()) {
                 line.through();
             }
-            long[] last = new long[3];
-            int seen = 0;
-            for (Object item : line.all()) {
-                List<?> together = item instanceof List<?> list ? list : List.of(item);
-                for (Object one : together) {
-                    long value = (Long) one;
-                    int receiver = (int) (value / 1_000);
-                    assertThat(value % 1_000).as("seed " + seed).isGreaterThan(last[receiver]);
-                    last[receiver] = value % 1_000;
-                    seen++;
-                }
+            for (CountingRecipient to : offered.keySet()) {
+                assertThat(sentTo(to, written))
+                        .as("seed " + seed)
+                        .isEqualTo(offered.get(to))
+                        .hasSize(to.left);
             }
-            for (int receiver = 0; receiver < 3; receiver++) {
-                assertThat(last[receiver]).as("seed " + seed).isEqualTo(next[receiver]);
-            }
-            assertThat(seen).as("seed " + seed).isPositive();
+            assertThat(shared.bytes()).as("seed " + seed).isZero();
+            joined += written.stream().filter(push -> push.recipientCount() > 1).count();
         }
+        assertThat(joined).isPositive();
+    }
+
+    private static List<UnifiedMessage> sentTo(Recipient to, List<Push> written) {
+        return written.stream()
+                .flatMap(
+                        push ->
+                                push.audience().ids(push.recipientCount()).stream()
+                                        .filter(to.id()::equals)
+                                        .map(id -> push.message()))
+                .toList();
     }
 }

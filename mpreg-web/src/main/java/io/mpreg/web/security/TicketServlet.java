@@ -3,6 +3,7 @@ package io.mpreg.web.security;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.ejb.session.TicketPort;
+import io.mpreg.ejb.session.User;
 import io.mpreg.wire.json.Json;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServlet;
@@ -30,7 +31,7 @@ public class TicketServlet extends HttpServlet {
         try {
             answer.put(
                     "ticket",
-                    from.issue(Roles.user(request.getUserPrincipal(), request::isUserInRole)));
+                    from.issue(User.of(request.getUserPrincipal(), request::isUserInRole)));
             answer.put("expiresInMs", from.lifetime().toMillis());
         } catch (MpregException e) {
             response.setStatus(

@@ -1,6 +1,10 @@
 package io.mpreg.web.socket;
 
+import io.mpreg.ejb.session.Peer;
 import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.ejb.session.User;
+import io.mpreg.wire.ws.CloseCode;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.Endpoint;
@@ -8,6 +12,7 @@ import jakarta.websocket.EndpointConfig;
 import jakarta.websocket.MessageHandler;
 import jakarta.websocket.PongMessage;
 import jakarta.websocket.Session;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +33,7 @@ public class ClientEndpoint extends Endpoint {
     public void onOpen(Session socket, EndpointConfig config) {
         // WildFly injects nothing into an endpoint without an annotation.
         SocketLink opened =
-                SocketLink.open(
-                        socket,
-                        Handshake.of(config),
-                        CDI.current().select(SessionPort.class).get());
+                accept(socket, Handshake.of(config), CDI.current().select(SessionPort.class).get());
         link = opened;
         if (opened == null) {
             return;
@@ -48,6 +50,30 @@ public class ClientEndpoint extends Endpoint {
         socket.addMessageHandler(byte[].class, bytes);
         MessageHandler.Whole<PongMessage> pongs = pong -> opened.pong(pong.getApplicationData());
         socket.addMessageHandler(PongMessage.class, pongs);
+    }
+
+    /** Opens a session, or closes the connection and returns null if the client is refused. */
+    static @Nullable SocketLink accept(Session socket, Handshake.Notes notes, SessionPort port) {
+        SocketSettings settings = port.settings();
+        String subprotocol = Objects.requireNonNullElse(socket.getNegotiatedSubprotocol(), "");
+        SocketLink link = new SocketLink(socket, Subprotocols.options(subprotocol, settings));
+        User user = notes.user();
+        if (!Subprotocols.isKnown(subprotocol)) {
+            link.close(CloseCode.PROTOCOL_ERROR, Subprotocols.refusal());
+            return null;
+        }
+        if (!OriginRule.allows(settings, notes)) {
+            link.close(CloseCode.POLICY, "origin '" + notes.origin() + "' may not connect");
+            return null;
+        }
+        if (settings.secured() && user.isNobody()) {
+            // The request passed the filter during startup, before the node was known to be
+            // secured.
+            link.close(CloseCode.POLICY, "not authenticated");
+            return null;
+        }
+        Peer peer = new Peer(socket.getId(), subprotocol, user.name(), user.roles());
+        return link.open(channel -> port.open(peer, channel)) ? link : null;
     }
 
     @Override

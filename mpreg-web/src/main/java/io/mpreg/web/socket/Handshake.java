@@ -1,7 +1,6 @@
 package io.mpreg.web.socket;
 
 import io.mpreg.ejb.session.User;
-import io.mpreg.web.security.Roles;
 import jakarta.websocket.EndpointConfig;
 import jakarta.websocket.HandshakeResponse;
 import jakarta.websocket.server.HandshakeRequest;
@@ -47,7 +46,7 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
                         new Notes(
                                 header(request, "Origin"),
                                 header(request, "Host"),
-                                Roles.user(request.getUserPrincipal(), request::isUserInRole)));
+                                User.of(request.getUserPrincipal(), request::isUserInRole)));
     }
 
     static Notes of(EndpointConfig config) {

@@ -1,11 +1,10 @@
 package io.mpreg.web.socket;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.ejb.session.ClientSession;
-import io.mpreg.ejb.session.Outbound;
-import io.mpreg.ejb.session.Peer;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.CloseCode;
+import io.mpreg.wire.ws.CloseFrame;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.RemoteEndpoint;
 import jakarta.websocket.SendHandler;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,15 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; its session sends one frame at a time.
  */
-final class SocketLink implements Outbound {
+final class SocketLink implements Channel {
 
     private static final Logger LOG = System.getLogger(SocketLink.class.getName());
 
-    private static final int PROTOCOL_ERROR = 1002;
-    private static final int UNSUPPORTED = 1003;
-    private static final int POLICY = 1008;
-    private static final int TRY_LATER = 1013;
-    private static final int MOST_REASON = 123;
     private static final int LARGEST = 64 << 20;
 
     /**
@@ -51,10 +46,10 @@ final class SocketLink implements Outbound {
     private final RemoteEndpoint.Async later;
     private final RemoteEndpoint.Basic now;
     private final Headroom headroom = new Headroom(new SecureRandom());
-    private final boolean binary;
+    private final ChannelOptions options;
     private final AtomicBoolean closing = new AtomicBoolean();
     private @Nullable TextParts texts;
-    private volatile @Nullable ClientSession session;
+    private volatile @Nullable FrameReceiver session;
 
     /** Whether the container has proven to hand frames to other threads. */
     private volatile boolean queues;
@@ -62,65 +57,45 @@ final class SocketLink implements Outbound {
     /** How often it has; of the one who sends. */
     private int queued;
 
-    private SocketLink(Session socket, SocketSettings settings) {
+    SocketLink(Session socket, ChannelOptions options) {
         this.socket = socket;
-        this.binary = Subprotocols.BINARY.equals(socket.getNegotiatedSubprotocol());
+        this.options = options;
         this.later = socket.getAsyncRemote();
         this.now = socket.getBasicRemote();
-        later.setSendTimeout(settings.sendTimeout().toMillis());
+        later.setSendTimeout(options.sendTimeout().toMillis());
     }
 
     /** A link with a session; none if the connection was refused. */
-    static @Nullable SocketLink open(Session socket, Handshake.Notes notes, SessionPort port) {
-        SocketSettings settings = port.settings();
-        SocketLink link = new SocketLink(socket, settings);
-        String subprotocol = socket.getNegotiatedSubprotocol();
-        if (subprotocol == null || !Subprotocols.isKnown(subprotocol)) {
-            link.close(PROTOCOL_ERROR, Subprotocols.refusal());
-            return null;
-        }
-        if (!OriginRule.allows(settings, notes)) {
-            link.close(POLICY, "origin '" + notes.origin() + "' may not connect");
-            return null;
-        }
-        if (settings.secured() && notes.user().isNobody()) {
-            // Came while the node was starting, when the filter could not know that it is secured.
-            link.close(POLICY, "not authenticated");
-            return null;
-        }
+    boolean open(Function<Channel, FrameReceiver> acceptor) {
         // The heartbeat of the session decides, not the container.
         socket.setMaxIdleTimeout(0);
-        socket.setMaxTextMessageBufferSize(largest(settings));
-        socket.setMaxBinaryMessageBufferSize(largest(settings));
+        socket.setMaxTextMessageBufferSize(largest(options));
+        socket.setMaxBinaryMessageBufferSize(largest(options));
         try {
-            ClientSession made = port.open(peer(socket, notes, subprotocol), link);
-            link.texts = new TextParts(made, settings.maxFrame());
-            link.session = made;
+            FrameReceiver made = acceptor.apply(this);
+            texts = new TextParts(made, options.maxFrame());
+            session = made;
         } catch (MpregException e) {
-            link.close(TRY_LATER, String.valueOf(e.getMessage()));
-            return null;
+            close(CloseCode.TRY_LATER, String.valueOf(e.getMessage()));
+            return false;
         }
-        return link;
+        return true;
     }
 
     /* Beyond, the container ends the connection; up to there the session answers what is too long.
      * Undertow counts some bytes twice. */
-    private static int largest(SocketSettings settings) {
-        return (int) Math.min(Integer.MAX_VALUE, Math.max(LARGEST, 2L * settings.maxFrame()));
+    private static int largest(ChannelOptions options) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(LARGEST, 2L * options.maxFrame()));
     }
 
-    private static Peer peer(Session socket, Handshake.Notes notes, String subprotocol) {
-        return new Peer(socket.getId(), subprotocol, notes.user().name(), notes.user().roles());
-    }
-
-    ClientSession session() {
+    FrameReceiver session() {
         return Objects.requireNonNull(session, "session");
     }
 
     /** A text came, or a part of one. */
     void text(String part, boolean last) {
-        if (binary) {
-            close(UNSUPPORTED, Subprotocols.form(Opcodes.BINARY));
+        if (options.binary()) {
+            close(CloseCode.UNSUPPORTED, options.wrongTypeReason());
         } else {
             Objects.requireNonNull(texts).take(part, last);
         }
@@ -128,10 +103,10 @@ final class SocketLink implements Outbound {
 
     /** Bytes came. */
     void bytes(byte[] message) {
-        if (binary) {
+        if (options.binary()) {
             session().frame(message);
         } else {
-            close(UNSUPPORTED, Subprotocols.form(Opcodes.TEXT));
+            close(CloseCode.UNSUPPORTED, options.wrongTypeReason());
         }
     }
 
@@ -158,7 +133,7 @@ final class SocketLink implements Outbound {
     }
 
     private void write(byte[] frame) throws IOException {
-        if (binary) {
+        if (options.binary()) {
             // The frame is written for this send alone: a container may change it in place.
             now.sendBinary(ByteBuffer.wrap(frame));
         } else {
@@ -168,7 +143,7 @@ final class SocketLink implements Outbound {
 
     private void hand(byte[] frame, Sent sent) {
         Handed handed = new Handed(sent);
-        if (binary) {
+        if (options.binary()) {
             later.sendBinary(ByteBuffer.wrap(frame), handed);
         } else {
             later.sendText(new String(frame, StandardCharsets.UTF_8), handed);
@@ -201,8 +176,8 @@ final class SocketLink implements Outbound {
 
     /** The connection is of no more use. */
     void failed(Throwable failure) {
-        close(CloseReason.CloseCodes.GOING_AWAY.getCode(), "the connection failed");
-        ClientSession ending = session;
+        close(CloseCode.GOING_AWAY, "the connection failed");
+        FrameReceiver ending = session;
         if (ending != null) {
             ending.failed(failure);
         }
@@ -214,23 +189,12 @@ final class SocketLink implements Outbound {
             return;
         }
         try {
-            socket.close(new CloseReason(CloseReason.CloseCodes.getCloseCode(code), cut(reason)));
+            socket.close(
+                    new CloseReason(
+                            CloseReason.CloseCodes.getCloseCode(code), CloseFrame.fitted(reason)));
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "the connection was closed already", e);
         }
-    }
-
-    /* A close frame has room for so many bytes. */
-    private static String cut(String reason) {
-        byte[] utf8 = reason.getBytes(StandardCharsets.UTF_8);
-        if (utf8.length <= MOST_REASON) {
-            return reason;
-        }
-        int end = MOST_REASON - 3;
-        while ((utf8[end] & 0xC0) == 0x80) {
-            end--;
-        }
-        return new String(utf8, 0, end, StandardCharsets.UTF_8) + "...";
     }
 
     /** A frame that the container sends. */

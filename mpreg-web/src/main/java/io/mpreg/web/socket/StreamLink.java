@@ -1,10 +1,12 @@
 package io.mpreg.web.socket;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.ejb.session.ClientSession;
-import io.mpreg.ejb.session.Outbound;
-import io.mpreg.ejb.session.Peer;
-import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.CloseCode;
+import io.mpreg.wire.ws.CloseFrame;
+import io.mpreg.wire.ws.Opcode;
+import io.mpreg.wire.ws.ProtocolViolation;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpUpgradeHandler;
@@ -13,7 +15,6 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads; Liberty reads with one at a time.
  */
 public final class StreamLink
-        implements HttpUpgradeHandler, ReadListener, FrameDecoder.Sink, Outbound {
+        implements HttpUpgradeHandler, ReadListener, FrameDecoder.Sink, Channel {
 
     private static final Logger LOG = System.getLogger(StreamLink.class.getName());
 
@@ -43,8 +45,6 @@ public final class StreamLink
 
     /** What makes it likely that more is there already. */
     private static final int MUCH = 8 << 10;
-
-    private static final int MOST_REASON = 123;
 
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -56,7 +56,7 @@ public final class StreamLink
     /** None when what still comes is not looked at. */
     private @Nullable FrameDecoder decoder;
 
-    private volatile @Nullable ClientSession session;
+    private volatile @Nullable FrameReceiver session;
     private final AtomicBoolean watching = new AtomicBoolean();
     private volatile @Nullable Future<?> watch;
     private volatile @Nullable Future<?> parting;
@@ -67,13 +67,16 @@ public final class StreamLink
     /**
      * What is known before the connection is made.
      *
-     * @param peer who it is
-     * @param port where its session is opened
+     * @param options who it is
+     * @param acceptor where its session is opened
      * @param buffers what is read into
      * @param timer ends connections whose other end does not
      */
     record Entry(
-            Peer peer, SessionPort port, ReadBuffers buffers, ScheduledExecutorService timer) {}
+            ChannelOptions options,
+            Function<Channel, FrameReceiver> acceptor,
+            ReadBuffers buffers,
+            ScheduledExecutorService timer) {}
 
     /** Says for whom it is; before {@link #init}. */
     void enters(Entry as) {
@@ -94,12 +97,12 @@ public final class StreamLink
         try {
             input = made.getInputStream();
             Headroom headroom = new Headroom(new SecureRandom());
-            int data = Subprotocols.opcode(entry().peer().subprotocol());
+            int data = entry().options().opcode();
             StreamOutput out =
                     new StreamOutput(made.getOutputStream(), data, headroom, this::failed);
             output = out;
             made.getOutputStream().setWriteListener(out);
-            decoder = new FrameDecoder(this, data, entry().port().settings().maxFrame());
+            decoder = new FrameDecoder(this, entry().options());
             open();
             Objects.requireNonNull(input).setReadListener(this);
         } catch (IOException | RuntimeException e) {
@@ -109,9 +112,9 @@ public final class StreamLink
 
     private void open() {
         try {
-            session = entry().port().open(entry().peer(), this);
+            session = entry().acceptor().apply(this);
         } catch (MpregException e) {
-            close(Opcodes.TRY_LATER, String.valueOf(e.getMessage()));
+            close(CloseCode.TRY_LATER, String.valueOf(e.getMessage()));
         }
     }
 
@@ -136,7 +139,7 @@ public final class StreamLink
     }
 
     private void take(byte[] bytes, int count) {
-        ClientSession to = session;
+        FrameReceiver to = session;
         if (to == null) {
             decode(bytes, count);
         } else {
@@ -156,17 +159,17 @@ public final class StreamLink
         }
         try {
             frames.take(bytes, 0, count);
-        } catch (FrameDecoder.Violation e) {
+        } catch (ProtocolViolation e) {
             decoder = null;
             // The session first, which still answers what came before.
             closed(String.valueOf(e.getMessage()));
-            close(e.code(), String.valueOf(e.getMessage()));
+            close(e.closeCode(), String.valueOf(e.getMessage()));
         }
     }
 
     @Override
     public void message(byte[] bytes) {
-        ClientSession to = session;
+        FrameReceiver to = session;
         if (to != null && !closing.get()) {
             to.frame(bytes);
         }
@@ -174,25 +177,25 @@ public final class StreamLink
 
     @Override
     public boolean holds(long bytes) {
-        ClientSession to = session;
+        FrameReceiver to = session;
         return to == null || to.holds(bytes);
     }
 
     @Override
     public void skipped(byte[] beginning, long bytes) {
-        ClientSession to = session;
+        FrameReceiver to = session;
         if (to != null && !closing.get()) {
             to.skipped(beginning, bytes);
         }
     }
 
     @Override
-    public void control(int opcode, byte[] payload) throws FrameDecoder.Violation {
+    public void control(int opcode, byte[] payload) throws ProtocolViolation {
         switch (opcode) {
-            case Opcodes.PING -> output().pong(payload);
-            case Opcodes.PONG -> pong(payload);
+            case Opcode.PING -> output().pong(payload);
+            case Opcode.PONG -> pong(payload);
             default -> {
-                int code = Goodbye.read(payload).code();
+                int code = CloseFrame.decode(payload).answerCode();
                 closed("closed by the client with " + code);
                 close(code, "");
                 end();
@@ -202,7 +205,7 @@ public final class StreamLink
 
     private void pong(byte[] payload) {
         output().answered(ByteBuffer.wrap(payload));
-        ClientSession to = session;
+        FrameReceiver to = session;
         if (to != null) {
             to.pong();
         }
@@ -221,7 +224,7 @@ public final class StreamLink
     /** The connection is of no more use. */
     private void failed(Throwable failure) {
         closing.set(true);
-        ClientSession ending = session;
+        FrameReceiver ending = session;
         try {
             if (ending != null) {
                 ending.failed(failure);
@@ -232,7 +235,7 @@ public final class StreamLink
     }
 
     private void closed(String reason) {
-        ClientSession ending = session;
+        FrameReceiver ending = session;
         if (ending != null) {
             ending.closed(reason);
         }
@@ -264,7 +267,7 @@ public final class StreamLink
                                 }
                             }
                         },
-                        entry().port().settings().sendTimeout());
+                        entry().options().sendTimeout());
         watch = made;
         if (made == null) {
             watching.set(false);
@@ -290,13 +293,8 @@ public final class StreamLink
         if (!closing.compareAndSet(false, true)) {
             return;
         }
-        byte[] utf8 = reason.getBytes(StandardCharsets.UTF_8);
-        byte[] payload = new byte[2 + cut(utf8)];
-        payload[0] = (byte) (code >> Byte.SIZE);
-        payload[1] = (byte) code;
-        System.arraycopy(utf8, 0, payload, 2, payload.length - 2);
-        output().close(payload);
-        if (code == Opcodes.GOING_AWAY) {
+        output().close(new CloseFrame(code, reason).encode());
+        if (code == CloseCode.GOING_AWAY) {
             // The application stops, and with it whatever could look after the connection.
             end();
         } else {
@@ -312,15 +310,6 @@ public final class StreamLink
         } else if (ended.get()) {
             later.cancel(false);
         }
-    }
-
-    /* A closing frame has room for so many bytes; no character is cut in two. */
-    private static int cut(byte[] utf8) {
-        int end = Math.min(utf8.length, MOST_REASON);
-        while (end < utf8.length && (utf8[end] & 0xC0) == 0x80) {
-            end--;
-        }
-        return end;
     }
 
     /* Gives the connection back to the container. */

@@ -1,7 +1,9 @@
 package io.mpreg.web.socket;
 
-import io.mpreg.ejb.session.Outbound;
+import io.mpreg.engine.transport.Channel;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.ws.FrameHead;
+import io.mpreg.wire.ws.Opcode;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import java.io.IOException;
@@ -33,19 +35,16 @@ final class StreamOutput implements WriteListener {
     static final int BLOCK = 32 << 10;
 
     private static final int SMALL = 4 << 10;
-    private static final int FINAL = 0x80;
-    private static final int SHORT = 126;
-    private static final int LONG = 127;
 
-    private static final int LONGEST_PONG = 2 + 125;
+    private static final int LONGEST_PONG = 2 + FrameHead.MOST_CONTROL;
 
     // Of a message that says nothing: version, type, length.
     private static final int LENGTH_BYTES = 4;
     private static final int LEAST_FILLING = 4 + 2 + LENGTH_BYTES;
 
     /** For frames whose sender need not know. */
-    private static final Outbound.Sent NOBODY =
-            new Outbound.Sent() {
+    private static final Channel.Sent NOBODY =
+            new Channel.Sent() {
                 @Override
                 public void sent() {}
 
@@ -103,10 +102,10 @@ final class StreamOutput implements WriteListener {
 
         private final byte[] first;
         private final byte @Nullable [] second;
-        private final Outbound.Sent sent;
+        private final Channel.Sent sent;
 
-        Piece(int opcode, byte[] payload, Outbound.Sent sent) {
-            byte[] head = head(opcode, payload.length);
+        Piece(int opcode, byte[] payload, Channel.Sent sent) {
+            byte[] head = FrameHead.of(opcode, payload.length);
             boolean small = payload.length <= SMALL;
             this.first = small ? Arrays.copyOf(head, head.length + payload.length) : head;
             this.second = small ? null : payload;
@@ -122,7 +121,7 @@ final class StreamOutput implements WriteListener {
      *
      * @param payload belongs to the stream from now on
      */
-    void send(byte[] payload, Outbound.Sent sent) {
+    void send(byte[] payload, Channel.Sent sent) {
         taken++;
         waiting.add(new Piece(data, payload, sent));
         write();
@@ -246,15 +245,15 @@ final class StreamOutput implements WriteListener {
         byte[] goodbye = parting.getAndSet(null);
         if (goodbye != null) {
             parted = true;
-            return new Piece(Opcodes.CLOSE, goodbye, NOBODY);
+            return new Piece(Opcode.CLOSE, goodbye, NOBODY);
         }
         byte[] ping = pong.getAndSet(null);
         if (ping != null) {
-            return new Piece(Opcodes.PONG, ping, NOBODY);
+            return new Piece(Opcode.PONG, ping, NOBODY);
         }
         ByteBuffer mark = beat.getAndSet(false) ? headroom.mark() : headroom.wants();
         if (mark != null) {
-            return new Piece(Opcodes.PING, mark.array(), NOBODY);
+            return new Piece(Opcode.PING, mark.array(), NOBODY);
         }
         return headroom.isUsedUp() || last != null ? null : waiting.poll();
     }
@@ -275,7 +274,7 @@ final class StreamOutput implements WriteListener {
             if (!parted && last == null && headroom.isAsking(gathered)) {
                 return true;
             }
-            put(data == Opcodes.TEXT ? pongs(BLOCK - gathered) : filling(BLOCK - gathered));
+            put(data == Opcode.TEXT ? pongs(BLOCK - gathered) : filling(BLOCK - gathered));
             if (!isReady()) {
                 return false;
             }
@@ -288,10 +287,12 @@ final class StreamOutput implements WriteListener {
 
     /** A frame that says nothing: of so many bytes, or a block more if there is none so short. */
     static byte[] filling(int wanted) {
-        boolean none = wanted < LEAST_FILLING || wanted - 2 >= SHORT && wanted - 4 < SHORT;
+        boolean none =
+                wanted < LEAST_FILLING
+                        || FrameHead.bytes(wanted - 2) != FrameHead.bytes(wanted - 4);
         int bytes = none ? wanted + BLOCK : wanted;
-        int head = bytes - 2 < SHORT ? 2 : 4;
-        byte[] frame = Arrays.copyOf(head(Opcodes.BINARY, bytes - head), bytes);
+        int head = FrameHead.bytes(bytes - 2);
+        byte[] frame = Arrays.copyOf(FrameHead.of(Opcode.BINARY, bytes - head), bytes);
         int length = bytes - head - 2 - LENGTH_BYTES;
         frame[head] = MessageType.VERSION;
         frame[head + 1] = MessageType.FILLING;
@@ -311,22 +312,10 @@ final class StreamOutput implements WriteListener {
         for (int at = 0; at < frames.length; ) {
             int left = frames.length - at;
             int bytes = left == LONGEST_PONG + 1 ? LONGEST_PONG - 1 : Math.min(left, LONGEST_PONG);
-            frames[at] = (byte) (FINAL | Opcodes.PONG);
-            frames[at + 1] = (byte) (bytes - 2);
+            FrameHead.put(frames, at + 2, Opcode.PONG, bytes - 2);
             at += bytes;
         }
         return frames;
-    }
-
-    private static byte[] head(int opcode, int size) {
-        int bytes = size < SHORT ? 0 : size < 1 << Short.SIZE ? Short.BYTES : Long.BYTES;
-        byte[] head = new byte[2 + bytes];
-        head[0] = (byte) (FINAL | opcode);
-        head[1] = (byte) (bytes == 0 ? size : bytes == Short.BYTES ? SHORT : LONG);
-        for (int i = 0; i < bytes; i++) {
-            head[1 + bytes - i] = (byte) ((long) size >>> Byte.SIZE * i);
-        }
-        return head;
     }
 
     private void fail(Throwable failure) {

@@ -1,5 +1,6 @@
 package io.mpreg.web.socket;
 
+import io.mpreg.ejb.session.SocketSettings;
 import java.util.List;
 
 /** The protocols that the endpoint speaks. */
@@ -29,18 +30,16 @@ final class Subprotocols {
         return "";
     }
 
-    /** What a client is told whose messages have another opcode than this. */
-    static String form(int data) {
-        return data == Opcodes.TEXT ? JSON + " is made of texts" : BINARY + " is made of bytes";
-    }
-
-    /** The opcode that messages of a subprotocol have. */
-    static int opcode(String subprotocol) {
-        return subprotocol.equals(BINARY) ? Opcodes.BINARY : Opcodes.TEXT;
-    }
-
     /** What a client is told that asked for none of them. */
     static String refusal() {
         return "the subprotocol must be one of " + String.join(", ", KNOWN);
+    }
+
+    static ChannelOptions options(String subprotocol, SocketSettings settings) {
+        return new ChannelOptions(
+                subprotocol,
+                subprotocol.equals(BINARY),
+                settings.maxFrame(),
+                settings.sendTimeout());
     }
 }

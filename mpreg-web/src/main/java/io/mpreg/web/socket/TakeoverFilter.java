@@ -3,7 +3,7 @@ package io.mpreg.web.socket;
 import io.mpreg.ejb.session.Peer;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.User;
-import io.mpreg.web.security.Roles;
+import io.mpreg.wire.ws.AcceptKey;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.inject.Inject;
@@ -13,10 +13,6 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -31,7 +27,6 @@ public class TakeoverFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
 
-    private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final String PROTOCOL = "Sec-WebSocket-Protocol";
     private static final String KEY = "Sec-WebSocket-Key";
     private static final String VERSION = "13";
@@ -51,7 +46,7 @@ public class TakeoverFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        User user = Roles.user(request.getUserPrincipal(), request::isUserInRole);
+        User user = User.of(request.getUserPrincipal(), request::isUserInRole);
         SessionPort to = Objects.requireNonNull(port);
         Handshake.Notes notes =
                 new Handshake.Notes(header(request, "Origin"), header(request, "Host"), user);
@@ -64,15 +59,16 @@ public class TakeoverFilter extends HttpFilter {
         response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
         response.setHeader("Upgrade", "websocket");
         response.setHeader("Connection", connection(header(request, "User-Agent")));
-        response.setHeader("Sec-WebSocket-Accept", accept(header(request, KEY)));
+        response.setHeader("Sec-WebSocket-Accept", AcceptKey.of(header(request, KEY)));
         String subprotocol = Subprotocols.chosen(List.of(header(request, PROTOCOL)));
         response.setHeader(PROTOCOL, subprotocol);
         String address = request.getRemoteAddr() + ":" + request.getRemotePort();
+        Peer peer = new Peer(address, subprotocol, user.name(), user.roles());
         request.upgrade(StreamLink.class)
                 .enters(
                         new StreamLink.Entry(
-                                new Peer(address, subprotocol, user.name(), user.roles()),
-                                to,
+                                Subprotocols.options(subprotocol, to.settings()),
+                                channel -> to.open(peer, channel),
                                 buffers,
                                 Objects.requireNonNull(timer)));
     }
@@ -107,16 +103,5 @@ public class TakeoverFilter extends HttpFilter {
     private static String header(HttpServletRequest request, String name) {
         String value = request.getHeader(name);
         return value == null ? "" : value;
-    }
-
-    static String accept(String key) {
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-1")
-                            .digest((key.strip() + GUID).getBytes(StandardCharsets.US_ASCII));
-            return Base64.getEncoder().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-1", e);
-        }
     }
 }

@@ -1,6 +1,6 @@
 package io.mpreg.web.socket;
 
-import io.mpreg.ejb.session.ClientSession;
+import io.mpreg.engine.transport.spi.FrameReceiver;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class TextParts {
 
-    private final ClientSession session;
+    private final FrameReceiver session;
     private final int most;
     private ByteArrayOutputStream text = new ByteArrayOutputStream(0);
     private long bytes;
@@ -22,7 +22,7 @@ final class TextParts {
      * @param session gets the texts
      * @param most how many bytes one may have
      */
-    TextParts(ClientSession session, int most) {
+    TextParts(FrameReceiver session, int most) {
         this.session = session;
         this.most = most;
     }

@@ -2,13 +2,13 @@ package io.mpreg.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.session.ClientSession;
-import io.mpreg.ejb.session.Outbound;
 import io.mpreg.ejb.session.Peer;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.ejb.session.TicketPort;
 import io.mpreg.ejb.session.User;
+import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Proxy;
@@ -156,7 +156,7 @@ class EntryFilterTest {
 
     private record Port(SocketSettings settings) implements SessionPort {
         @Override
-        public ClientSession open(Peer peer, Outbound outbound) {
+        public FrameReceiver open(Peer peer, Channel channel) {
             throw new AssertionError("no session is opened here");
         }
     }

@@ -3,7 +3,11 @@ package io.mpreg.web.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.wire.ws.CloseCode;
+import io.mpreg.wire.ws.Opcode;
+import io.mpreg.wire.ws.ProtocolViolation;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,8 +51,7 @@ class FrameDecoderTest {
                         got.add(opcode + " " + Arrays.hashCode(payload));
                     }
                 },
-                Opcodes.BINARY,
-                most);
+                new ChannelOptions("mpreg.v1.bin", true, most, Duration.ofSeconds(10)));
     }
 
     @Test
@@ -79,14 +82,14 @@ class FrameDecoderTest {
             for (int part = 0; part < parts; part++) {
                 int from = (int) ((long) message.length * part / parts);
                 int to = (int) ((long) message.length * (part + 1) / parts);
-                int opcode = part == 0 ? Opcodes.BINARY : Opcodes.CONTINUATION;
+                int opcode = part == 0 ? Opcode.BINARY : Opcode.CONTINUATION;
                 int last = part == parts - 1 ? FINAL : 0;
                 all.writeBytes(frame(last | opcode, Arrays.copyOfRange(message, from, to), random));
                 if (last == 0 && random.nextBoolean()) {
                     byte[] ping = new byte[random.nextInt(126)];
                     random.nextBytes(ping);
-                    all.writeBytes(frame(FINAL | Opcodes.PING, ping, random));
-                    expected.add(Opcodes.PING + " " + Arrays.hashCode(ping));
+                    all.writeBytes(frame(FINAL | Opcode.PING, ping, random));
+                    expected.add(Opcode.PING + " " + Arrays.hashCode(ping));
                 }
             }
             expected.add("message " + Arrays.hashCode(message));
@@ -118,38 +121,41 @@ class FrameDecoderTest {
 
     @Test
     void saysWithWhichCodeToCloseWhatIsWrong() {
-        refuses(Opcodes.PROTOCOL_ERROR, "extension", frame(FINAL | 0x40 | Opcodes.BINARY, 1));
-        refuses(Opcodes.PROTOCOL_ERROR, "mask", new byte[] {(byte) 0x82, 0, 0, 0, 0, 0});
-        refuses(Opcodes.PROTOCOL_ERROR, "opcode 3", frame(FINAL | 3, 1));
-        refuses(Opcodes.PROTOCOL_ERROR, "control", frame(Opcodes.PING, 1));
-        refuses(Opcodes.PROTOCOL_ERROR, "control", frame(FINAL | Opcodes.PONG, 126));
-        refuses(Opcodes.PROTOCOL_ERROR, "no place", frame(FINAL | Opcodes.CONTINUATION, 1));
+        refuses(CloseCode.PROTOCOL_ERROR, "extension", frame(FINAL | 0x40 | Opcode.BINARY, 1));
+        refuses(CloseCode.PROTOCOL_ERROR, "mask", new byte[] {(byte) 0x82, 0, 0, 0, 0, 0});
+        refuses(CloseCode.PROTOCOL_ERROR, "opcode 3", frame(FINAL | 3, 1));
+        refuses(CloseCode.PROTOCOL_ERROR, "control", frame(Opcode.PING, 1));
+        refuses(CloseCode.PROTOCOL_ERROR, "control", frame(FINAL | Opcode.PONG, 126));
         refuses(
-                Opcodes.PROTOCOL_ERROR,
-                "no place",
-                frame(Opcodes.BINARY, 1),
-                frame(FINAL | Opcodes.BINARY, 1));
-        refuses(Opcodes.UNSUPPORTED, "bytes", frame(FINAL | Opcodes.TEXT, 1));
+                CloseCode.PROTOCOL_ERROR,
+                "belongs to no message",
+                frame(FINAL | Opcode.CONTINUATION, 1));
+        refuses(
+                CloseCode.PROTOCOL_ERROR,
+                "before the last one ended",
+                frame(Opcode.BINARY, 1),
+                frame(FINAL | Opcode.BINARY, 1));
+        refuses(CloseCode.UNSUPPORTED, "binary", frame(FINAL | Opcode.TEXT, 1));
         byte[] negative = new byte[14];
         Arrays.fill(negative, (byte) 0xFF);
-        negative[0] = (byte) (FINAL | Opcodes.BINARY);
-        refuses(Opcodes.PROTOCOL_ERROR, "negative", negative);
+        negative[0] = (byte) (FINAL | Opcode.BINARY);
+        refuses(CloseCode.PROTOCOL_ERROR, "negative", negative);
     }
 
     @Test
-    void leavesOutWhatIsTooLongAndGoesOnWithWhatComesBehind() throws FrameDecoder.Violation {
+    void leavesOutWhatIsTooLongAndGoesOnWithWhatComesBehind() throws ProtocolViolation {
         byte[] long1 = new byte[MOST + 1];
         new Random(5).nextBytes(long1);
         byte[] short1 = new byte[10];
         FrameDecoder decoder = decoder();
         for (byte[] frame :
                 List.of(
-                        frame(FINAL | Opcodes.BINARY, long1, new Random(2)),
-                        frame(FINAL | Opcodes.BINARY, short1, new Random(3)),
-                        frame(Opcodes.BINARY, Arrays.copyOf(long1, MOST), new Random(4)),
-                        frame(FINAL | Opcodes.PING, new byte[3], new Random(4)),
-                        frame(FINAL | Opcodes.CONTINUATION, new byte[1], new Random(4)),
-                        frame(FINAL | Opcodes.BINARY, short1, new Random(3)))) {
+                        frame(FINAL | Opcode.BINARY, long1, new Random(2)),
+                        frame(FINAL | Opcode.BINARY, short1, new Random(3)),
+                        frame(Opcode.BINARY, Arrays.copyOf(long1, MOST), new Random(4)),
+                        frame(FINAL | Opcode.PING, new byte[3], new Random(4)),
+                        frame(FINAL | Opcode.CONTINUATION, new byte[1], new Random(4)),
+                        frame(FINAL | Opcode.BINARY, short1, new Random(3)))) {
             for (int at = 0; at < frame.length; at += 7) {
                 decoder.take(frame, at, Math.min(at + 7, frame.length));
             }
@@ -162,18 +168,18 @@ class FrameDecoderTest {
                                 Arrays.copyOf(long1, Math.min(MOST + 1, FrameDecoder.BEGINNING)));
         String message = "message " + Arrays.hashCode(short1);
         assertThat(got).hasSize(5).startsWith(skipped, message).endsWith(message);
-        assertThat(got.get(2)).startsWith(Opcodes.PING + " ");
+        assertThat(got.get(2)).startsWith(Opcode.PING + " ");
         assertThat(got.get(3)).startsWith("skipped " + (MOST + 1) + " ");
     }
 
     @Test
-    void leavesOutWhatTheNodeHasNoMemoryFor() throws FrameDecoder.Violation {
+    void leavesOutWhatTheNodeHasNoMemoryFor() throws ProtocolViolation {
         most = 10 << 20;
         memory = 1 << 20;
         byte[] payload = new byte[3 << 20];
         new Random(5).nextBytes(payload);
         FrameDecoder decoder = decoder();
-        byte[] frame = frame(FINAL | Opcodes.BINARY, payload, new Random(2));
+        byte[] frame = frame(FINAL | Opcode.BINARY, payload, new Random(2));
         for (int at = 0; at < frame.length; at += 10_001) {
             decoder.take(frame, at, Math.min(at + 10_001, frame.length));
         }
@@ -200,14 +206,14 @@ class FrameDecoderTest {
                             }
                         })
                 .isInstanceOfSatisfying(
-                        FrameDecoder.Violation.class,
-                        violation -> assertThat(violation.code()).isEqualTo(code))
+                        ProtocolViolation.class,
+                        violation -> assertThat(violation.closeCode()).isEqualTo(code))
                 .hasMessageContaining(reason);
     }
 
     @Test
     void takesTheLargestMessage() throws Exception {
-        byte[] frame = frame(FINAL | Opcodes.BINARY, MOST);
+        byte[] frame = frame(FINAL | Opcode.BINARY, MOST);
         decoder.take(frame, 0, frame.length);
         assertThat(got).containsExactly("message " + Arrays.hashCode(new byte[MOST]));
     }

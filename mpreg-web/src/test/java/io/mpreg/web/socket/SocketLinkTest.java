@@ -2,17 +2,15 @@ package io.mpreg.web.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.session.ClientSession;
-import io.mpreg.ejb.session.Outbound;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
-import io.mpreg.ejb.session.User;
+import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
 import jakarta.websocket.RemoteEndpoint;
 import jakarta.websocket.SendHandler;
 import jakarta.websocket.SendResult;
 import jakarta.websocket.Session;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +72,7 @@ class SocketLinkTest {
         int before = through;
         link.send(
                 frame,
-                new Outbound.Sent() {
+                new Channel.Sent() {
                     @Override
                     public void sent() {
                         through++;
@@ -92,12 +90,6 @@ class SocketLinkTest {
             waiting.onResult(new SendResult());
         }
         assertThat(through).isEqualTo(before + 1);
-    }
-
-    private SocketLink link() {
-        Handshake.Notes notes = new Handshake.Notes("", "", User.NOBODY);
-        SocketLink link = SocketLink.open(socket(), notes, port());
-        return Objects.requireNonNull(link);
     }
 
     private RemoteEndpoint.Async later() {
@@ -130,26 +122,25 @@ class SocketLinkTest {
                 });
     }
 
+    private SocketLink link() {
+        SocketLink link =
+                new SocketLink(
+                        socket(),
+                        new ChannelOptions("mpreg.v1.bin", true, 24 << 20, Duration.ofSeconds(10)));
+        assertThat(link.open(channel -> fake(FrameReceiver.class, (called, with) -> null)))
+                .isTrue();
+        return link;
+    }
+
     private Session socket() {
         return fake(
                 Session.class,
                 (method, arguments) ->
                         switch (method) {
-                            case "getNegotiatedSubprotocol" -> Subprotocols.BINARY;
                             case "getAsyncRemote" -> later();
                             case "getBasicRemote" -> now();
-                            case "getId" -> "1";
                             default -> null;
                         });
-    }
-
-    private static SessionPort port() {
-        return fake(
-                SessionPort.class,
-                (method, arguments) ->
-                        method.equals("settings")
-                                ? SocketSettings.defaults()
-                                : fake(ClientSession.class, (called, with) -> null));
     }
 
     private interface Answers {

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.ejb.session.ClientSession;
-import io.mpreg.ejb.session.Outbound;
-import io.mpreg.ejb.session.Peer;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.CloseCode;
+import io.mpreg.wire.ws.Opcode;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.ServletOutputStream;
@@ -17,11 +16,11 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import org.junit.jupiter.api.Test;
@@ -49,15 +48,16 @@ class StreamLinkTest {
                             due.add((Runnable) arguments[0]);
                             return fake(ScheduledFuture.class, (called, with) -> false);
                         });
-        Peer peer = new Peer("somewhere", Subprotocols.BINARY, "", Set.of());
-        link.enters(new StreamLink.Entry(peer, port(), new ReadBuffers(), timer));
+        ChannelOptions options =
+                new ChannelOptions("mpreg.v1.bin", true, 24 << 20, Duration.ofSeconds(10));
+        link.enters(new StreamLink.Entry(options, channel -> accept(), new ReadBuffers(), timer));
         link.init(new Connection());
     }
 
-    private SessionPort port() {
-        ClientSession session =
+    private FrameReceiver accept() {
+        FrameReceiver session =
                 fake(
-                        ClientSession.class,
+                        FrameReceiver.class,
                         (method, arguments) -> {
                             if (method.equals("together")) {
                                 ((Runnable) arguments[0]).run();
@@ -73,26 +73,19 @@ class StreamLinkTest {
                                                             : " " + arguments[0]));
                             return null;
                         });
-        return fake(
-                SessionPort.class,
-                (method, arguments) -> {
-                    if (method.equals("settings")) {
-                        return SocketSettings.defaults();
-                    }
-                    if (starting) {
-                        throw MpregException.of(ErrorCode.UNAVAILABLE, "not yet");
-                    }
-                    return session;
-                });
+        if (starting) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "not yet");
+        }
+        return session;
     }
 
     @Test
     void handsOverTogetherWhatCameTogether() {
         open();
-        byte[] first = frame(Opcodes.BINARY, new byte[100]);
-        byte[] next = frame(Opcodes.BINARY, new byte[50]);
+        byte[] first = frame(Opcode.BINARY, new byte[100]);
+        byte[] next = frame(Opcode.BINARY, new byte[50]);
         in.brings(ByteBuffer.allocate(first.length + next.length).put(first).put(next).array());
-        in.brings(frame(Opcodes.BINARY, new byte[10]));
+        in.brings(frame(Opcode.BINARY, new byte[10]));
         assertThat(told).containsExactly("frame 100", "frame 50", "frame 10");
         assertThat(together).containsExactly(2, 3);
     }
@@ -100,17 +93,17 @@ class StreamLinkTest {
     @Test
     void bringsFramesAndPongsToTheSessionAndAnswersPings() {
         open();
-        in.brings(frame(Opcodes.BINARY, new byte[100]), frame(Opcodes.PING, new byte[] {7}));
-        in.brings(frame(Opcodes.PONG, new byte[0]));
+        in.brings(frame(Opcode.BINARY, new byte[100]), frame(Opcode.PING, new byte[] {7}));
+        in.brings(frame(Opcode.PONG, new byte[0]));
         assertThat(told).containsExactly("frame 100", "pong");
-        assertThat(out.read(100)).containsExactly(0x80 | Opcodes.PONG, 1, 7);
+        assertThat(out.read(100)).containsExactly(0x80 | Opcode.PONG, 1, 7);
     }
 
     @Test
     void answersAClosingFrameAndGivesTheConnectionBack() {
         open();
-        in.brings(frame(Opcodes.CLOSE, new byte[] {3, (byte) 0xE9}));
-        assertThat(out.read(100)).containsExactly(0x80 | Opcodes.CLOSE, 2, 3, 0xE9);
+        in.brings(frame(Opcode.CLOSE, new byte[] {3, (byte) 0xE9}));
+        assertThat(out.read(100)).containsExactly(0x80 | Opcode.CLOSE, 2, 3, 0xE9);
         assertThat(told).containsExactly("closed closed by the client with 1001");
         assertThat(given).isTrue();
     }
@@ -118,7 +111,7 @@ class StreamLinkTest {
     @Test
     void answersAClosingFrameThatIsNoneWithACodeOfItsOwn() {
         open();
-        in.brings(frame(Opcodes.CLOSE, new byte[] {(byte) 0xAC, (byte) 0xD6}));
+        in.brings(frame(Opcode.CLOSE, new byte[] {(byte) 0xAC, (byte) 0xD6}));
         byte[] said = out.read(200);
         assertThat((said[2] & 0xFF) << Byte.SIZE | said[3] & 0xFF).isEqualTo(1002);
         assertThat(told).hasSize(1);
@@ -132,7 +125,7 @@ class StreamLinkTest {
         in.brings(new byte[] {(byte) 0xC2, (byte) 0x80, 0, 0, 0, 0});
         byte[] said = out.read(200);
         assertThat((said[2] & 0xFF) << Byte.SIZE | said[3] & 0xFF).isEqualTo(1002);
-        in.brings(frame(Opcodes.BINARY, new byte[100]));
+        in.brings(frame(Opcode.BINARY, new byte[100]));
         assertThat(told).hasSize(1);
         assertThat(told.get(0)).contains("extension");
         assertThat(given).as("the other end has time to answer").isFalse();
@@ -143,7 +136,7 @@ class StreamLinkTest {
     @Test
     void cutsReasonsBetweenCharacters() {
         open();
-        link.close(Opcodes.POLICY, "\u00E4".repeat(100));
+        link.close(CloseCode.POLICY, "\u00E4".repeat(100));
         byte[] said = out.read(200);
         assertThat(said[1]).isEqualTo((byte) (2 + 122));
         String reason = new String(said, 4, said.length - 4, StandardCharsets.UTF_8);
@@ -156,14 +149,14 @@ class StreamLinkTest {
         open();
         byte[] said = out.read(200);
         assertThat((said[2] & 0xFF) << Byte.SIZE | said[3] & 0xFF).isEqualTo(1013);
-        in.brings(frame(Opcodes.BINARY, new byte[100]));
+        in.brings(frame(Opcode.BINARY, new byte[100]));
         assertThat(told).isEmpty();
     }
 
     @Test
     void givesTheConnectionBackAtOnceWhenTheApplicationStops() {
         open();
-        link.close(Opcodes.GOING_AWAY, "stopping");
+        link.close(CloseCode.GOING_AWAY, "stopping");
         assertThat(given).isTrue();
         assertThat(due).isEmpty();
     }
@@ -171,9 +164,9 @@ class StreamLinkTest {
     @Test
     void endsForWhoDoesNotTakeAFrameInItsTime() {
         open();
-        Outbound.Sent sent =
+        Channel.Sent sent =
                 fake(
-                        Outbound.Sent.class,
+                        Channel.Sent.class,
                         (method, arguments) -> {
                             told.add(method);
                             return null;

@@ -2,9 +2,10 @@ package io.mpreg.web.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.session.Outbound;
+import io.mpreg.engine.transport.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.ws.Opcode;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ class StreamOutputTest {
 
     private StreamOutput output() {
         StreamOutput made =
-                new StreamOutput(stream, Opcodes.BINARY, new Headroom(new Random(7)), this::failed);
+                new StreamOutput(stream, Opcode.BINARY, new Headroom(new Random(7)), this::failed);
         stream.setWriteListener(made);
         return made;
     }
@@ -43,7 +44,7 @@ class StreamOutputTest {
     private void send(byte[] payload) {
         output.send(
                 payload,
-                new Outbound.Sent() {
+                new Channel.Sent() {
                     @Override
                     public void sent() {
                         sent++;
@@ -63,7 +64,7 @@ class StreamOutputTest {
             assertThat(frames.length).isEqualTo(wanted < 2 ? wanted + StreamOutput.BLOCK : wanted);
             int at = 0;
             while (at < frames.length) {
-                assertThat(frames[at]).isEqualTo((byte) (0x80 | Opcodes.PONG));
+                assertThat(frames[at]).isEqualTo((byte) (0x80 | Opcode.PONG));
                 assertThat(frames[at + 1]).isBetween((byte) 0, (byte) 125);
                 at += 2 + frames[at + 1];
             }
@@ -79,7 +80,7 @@ class StreamOutputTest {
         output.pong(bytes(5, 3));
         read(ROOM);
         assertThat(received).containsExactly(new byte[0], bytes(125, 1), bytes(126, 2));
-        assertThat(controls).containsExactly(Opcodes.PONG);
+        assertThat(controls).containsExactly(Opcode.PONG);
         assertThat(sent).isEqualTo(3);
         assertThat(stream.hasWaited()).isFalse();
     }
@@ -132,7 +133,7 @@ class StreamOutputTest {
         assertThat(sent).as("a mebibyte of them").isBetween(16, 18);
         output.close(new byte[] {3, (byte) 0xF0});
         read(room);
-        assertThat(controls).as("control frames do not wait").contains(Opcodes.CLOSE);
+        assertThat(controls).as("control frames do not wait").contains(Opcode.CLOSE);
         answers = true;
         pong();
         for (int i = 0; i < 80; i++) {
@@ -194,7 +195,7 @@ class StreamOutputTest {
         for (int i = 0; i < 5; i++) {
             read(ROOM);
         }
-        assertThat(controls).containsExactly(Opcodes.PONG);
+        assertThat(controls).containsExactly(Opcode.PONG);
     }
 
     @Test
@@ -270,7 +271,7 @@ class StreamOutputTest {
                 break;
             }
             int end = at + head + (int) size;
-            frame(bytes[at] & Opcodes.ALL, Arrays.copyOfRange(bytes, at + head, end));
+            frame(bytes[at] & 0x0F, Arrays.copyOfRange(bytes, at + head, end));
             at = end;
         }
         unread.reset();
@@ -281,12 +282,12 @@ class StreamOutputTest {
     private int filled;
 
     private void frame(int opcode, byte[] payload) {
-        if (opcode == Opcodes.PING) {
+        if (opcode == Opcode.PING) {
             pinged = payload;
             if (answers) {
                 pong();
             }
-        } else if (opcode != Opcodes.BINARY) {
+        } else if (opcode != Opcode.BINARY) {
             controls.add(opcode);
         } else if (payload.length < 2 || payload[1] != MessageType.FILLING || payload[0] != 1) {
             received.add(payload);

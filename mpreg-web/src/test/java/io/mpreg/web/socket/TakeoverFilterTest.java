@@ -2,6 +2,7 @@ package io.mpreg.web.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.wire.ws.AcceptKey;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
@@ -81,7 +82,7 @@ class TakeoverFilterTest {
 
     @Test
     void answersTheKeyAsTheStandardHasIt() {
-        assertThat(TakeoverFilter.accept("dGhlIHNhbXBsZSBub25jZQ=="))
+        assertThat(AcceptKey.of("dGhlIHNhbXBsZSBub25jZQ=="))
                 .isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
     }
 }

@@ -2,7 +2,7 @@ package io.mpreg.web.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.session.ClientSession;
+import io.mpreg.engine.transport.spi.FrameReceiver;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,11 +18,11 @@ class TextPartsTest {
     private long memory = Long.MAX_VALUE;
     private long held;
 
-    private final ClientSession session =
-            (ClientSession)
+    private final FrameReceiver session =
+            (FrameReceiver)
                     Proxy.newProxyInstance(
                             getClass().getClassLoader(),
-                            new Class<?>[] {ClientSession.class},
+                            new Class<?>[] {FrameReceiver.class},
                             (self, method, arguments) -> {
                                 switch (method.getName()) {
                                     case "holds" -> {

@@ -1,4 +1,4 @@
-package io.mpreg.engine.session;
+package io.mpreg.engine.transport;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class Timestamps {
+public final class Timestamps {
 
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.").withZone(ZoneOffset.UTC);
@@ -19,7 +19,7 @@ final class Timestamps {
     /** The last second that was asked for: most times of messages are in it. */
     private record Known(long second, String text) {}
 
-    String text(Instant time) {
+    public String text(Instant time) {
         long second = time.getEpochSecond();
         Known last = known;
         if (last.second() != second) {

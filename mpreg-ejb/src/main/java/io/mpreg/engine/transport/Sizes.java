@@ -1,4 +1,4 @@
-package io.mpreg.engine.session;
+package io.mpreg.engine.transport;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** About how many bytes a value takes in a frame. */
-final class Sizes {
+public final class Sizes {
 
     private static final int SCALAR = 16;
 
@@ -17,11 +17,11 @@ final class Sizes {
     private Sizes() {}
 
     /** A sum as a size. */
-    static int bounded(long sum) {
+    public static int bounded(long sum) {
         return (int) Math.min(sum, MOST);
     }
 
-    static int of(@Nullable Object value) {
+    public static int of(@Nullable Object value) {
         if (value instanceof String text) {
             return text.length() + 4;
         }
@@ -55,7 +55,7 @@ final class Sizes {
     }
 
     /** Bytes that are not JSON grow by a third. */
-    static int of(Payload payload) {
+    public static int of(Payload payload) {
         return payload.isJson()
                 ? payload.size()
                 : payload.size() + payload.size() / 3 + payload.contentType().length() + 40;

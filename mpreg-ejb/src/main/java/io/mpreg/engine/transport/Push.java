@@ -1,10 +1,9 @@
-package io.mpreg.engine.session;
+package io.mpreg.engine.transport;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.Letter;
@@ -20,11 +19,6 @@ import java.util.List;
  */
 final class Push implements Outgoing, Letter {
 
-    private static final int ENVELOPE = 180;
-    private static final int COMPACT = 40;
-    private static final int MOST = 1000;
-
-    private final Session session;
     private final UnifiedMessage message;
     private final boolean replayed;
     private Audience audience;
@@ -34,45 +28,32 @@ final class Push implements Outgoing, Letter {
     /**
      * @param audience whose first it is for
      */
-    Push(Session session, Audience audience, UnifiedMessage message, boolean replayed) {
-        this.session = session;
+    Push(Audience audience, UnifiedMessage message, boolean replayed) {
         this.audience = audience;
         this.message = message;
         this.replayed = replayed;
-        this.size = size(session, audience.get(0).id(), message);
+        this.size = audience.get(0).sizeOf(message);
     }
 
-    /** About how many bytes a message takes. */
-    static int size(Session session, String subscription, UnifiedMessage message) {
-        boolean headed = !message.headers().values().isEmpty();
-        return (session.isBinary() ? COMPACT : ENVELOPE)
-                + subscription.length()
-                + message.topic().value().length()
-                + Sizes.of(message.payload())
-                + (headed ? Sizes.of(message.headers().values()) : 0);
+    UnifiedMessage message() {
+        return message;
+    }
+
+    int recipientCount() {
+        return count;
+    }
+
+    /** Adds a recipient and returns the number of bytes by which the push grows. */
+    int add(Recipient recipient) {
+        audience = audience.with(count, recipient);
+        count++;
+        int more = recipient.id().length() + 1;
+        size += more;
+        return more;
     }
 
     Audience audience() {
         return audience;
-    }
-
-    /**
-     * Takes in the same message for one more feed.
-     *
-     * @return how many bytes more it takes; -1 if it cannot
-     */
-    int join(UnifiedMessage other, Feed feed) {
-        if (message.id() != other.id()
-                || replayed
-                || count >= MOST
-                || !audience.get(0).isJoined()) {
-            return -1;
-        }
-        audience = audience.with(count, feed);
-        count++;
-        int more = feed.id().length() + 1;
-        size += more;
-        return more;
     }
 
     @Override
@@ -101,7 +82,7 @@ final class Push implements Outgoing, Letter {
                 .field("messageId", id().toString())
                 .field(
                         "timestamp",
-                        session.host().timestamps().text(Instant.ofEpochMilli(millis())))
+                        audience.get(0).timestamps().text(Instant.ofEpochMilli(millis())))
                 .field("replayed", replayed)
                 .end();
     }

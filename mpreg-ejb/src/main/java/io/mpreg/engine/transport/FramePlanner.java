@@ -1,0 +1,185 @@
+package io.mpreg.engine.transport;
+
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.bin.PartForm;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the waiting messages of an {@link Outbox} and decides which of them share a frame.
+ *
+ * <ul>
+ *   <li>Replies and control messages go first, but leave a quarter of the frame to pushes.
+ *   <li>A publication for several subscriptions is sent once, unless that would reorder one of
+ *       them.
+ *   <li>A long message is split and sends one part per frame. Replies may pass it; pushes may not.
+ * </ul>
+ *
+ * <p><b>Threads.</b> Guarded by the outbox lock.
+ */
+final class FramePlanner {
+
+    /**
+     * Number of corked messages that trigger a frame. If all calls in flight shared one frame, each
+     * end would idle while the other works.
+     */
+    private static final int FLUSH_MESSAGES = 24;
+
+    /** Number of waiting pushes that are searched for the same publication. */
+    private static final int JOIN_LOOKAHEAD = 8;
+
+    private static final int MAX_RECIPIENTS = 1000;
+
+    private final OutboxSettings settings;
+    private final OutgoingQueue urgent = new OutgoingQueue();
+    private final OutgoingQueue pushes = new OutgoingQueue();
+    private Dress peer = Dress.NONE;
+    private long bytes;
+    private long transfers;
+
+    /** The message that is being sent in parts. Its bytes count until the last part has left. */
+    private @Nullable LongMessage splitting;
+
+    FramePlanner(OutboxSettings settings) {
+        this.settings = settings;
+    }
+
+    void dress(Dress capabilities) {
+        peer = capabilities;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    int messages() {
+        return urgent.size() + pushes.size();
+    }
+
+    boolean hasFullFrame() {
+        return bytes >= settings.batchBytes();
+    }
+
+    /** Returns whether corked messages should leave without waiting for the flush. */
+    boolean isWorthAFrame() {
+        return hasFullFrame() || messages() >= FLUSH_MESSAGES;
+    }
+
+    /**
+     * Queues a message, or returns false if it exceeds the capacity. A lone message always fits.
+     */
+    boolean add(Outgoing message, boolean isUrgent) {
+        int waiting = messages();
+        int size = message.size();
+        if (waiting > 0
+                && (waiting >= settings.maxMessages() || bytes + size > settings.maxBytes())) {
+            return false;
+        }
+        (isUrgent ? urgent : pushes).addLast(message);
+        bytes += size;
+        return true;
+    }
+
+    /**
+     * Joins a publication to a waiting push or queues a new push; returns false if that is too
+     * much.
+     */
+    boolean addPublication(Recipient to, UnifiedMessage message, boolean replayed) {
+        if (to.isJoinable() && !replayed && join(to, message)) {
+            return true;
+        }
+        long position = pushes.tail();
+        Audience audience =
+                pushes.get(position - 1) instanceof Push last && last.audience().begins(to)
+                        ? last.audience()
+                        : new Audience(to);
+        if (!add(new Push(audience, message, replayed), false)) {
+            return false;
+        }
+        to.lastPosition = position;
+        return true;
+    }
+
+    /* Starts behind the recipient's latest push, which keeps its publications in order. */
+    private boolean join(Recipient to, UnifiedMessage message) {
+        long from = Math.max(pushes.head(), to.lastPosition + 1);
+        long end = Math.min(pushes.tail(), from + JOIN_LOOKAHEAD);
+        for (long position = from; position < end; position++) {
+            if (pushes.get(position) instanceof Push push && canCarry(push, message)) {
+                bytes += push.add(to);
+                to.lastPosition = position;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean canCarry(Push push, UnifiedMessage message) {
+        return push.message().id() == message.id()
+                && !push.replayed()
+                && push.recipientCount() < MAX_RECIPIENTS
+                && push.audience().get(0).isJoinable();
+    }
+
+    /**
+     * Moves the messages of the next frame into an empty list.
+     *
+     * @return their size in bytes, not counting a part of a long message
+     */
+    int nextFrame(List<Outgoing> frame) {
+        takePart(frame);
+        int limit = settings.batchBytes();
+        int taken = take(urgent, frame, 0, pushes.size() == 0 ? limit : limit - limit / 4);
+        if (splitting == null) {
+            taken = take(pushes, frame, taken, limit);
+        }
+        bytes -= taken;
+        if (frame.isEmpty()) {
+            // A long message may just have reached the head of its queue.
+            takePart(frame);
+        }
+        return taken;
+    }
+
+    private int take(OutgoingQueue from, List<Outgoing> frame, int taken, int limit) {
+        int sum = taken;
+        Outgoing message;
+        while ((message = from.get(from.head())) != null) {
+            int size = message.size();
+            if (peer.parts() && size > PartForm.LONG) {
+                if (splitting == null) {
+                    splitting = new LongMessage(message, ++transfers, peer.packFrom());
+                    from.removeFirst();
+                }
+                break;
+            }
+            if (!frame.isEmpty() && sum + size > limit) {
+                break;
+            }
+            frame.add(message);
+            sum += size;
+            from.removeFirst();
+        }
+        return sum;
+    }
+
+    private void takePart(List<Outgoing> frame) {
+        LongMessage message = splitting;
+        if (message == null) {
+            return;
+        }
+        if (message.isOver()) {
+            splitting = null;
+            bytes -= message.whole();
+        } else {
+            frame.add(message);
+        }
+    }
+
+    void clear() {
+        bytes = 0;
+        splitting = null;
+        urgent.clear();
+        pushes.clear();
+    }
+}
