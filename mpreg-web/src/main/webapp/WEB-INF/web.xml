@@ -7,7 +7,7 @@
 
   <filter>
     <filter-name>upgrade</filter-name>
-    <filter-class>io.mpreg.web.socket.UpgradeFilter</filter-class>
+    <filter-class>io.mpreg.web.endpoint.UpgradeFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -15,21 +15,21 @@
     <url-pattern>/ws</url-pattern>
   </filter-mapping>
 
-  <!-- No constraints: whether users must be known is a matter of configuration, which the filter reads. -->
+  <!-- No security constraints: the filter reads from the configuration whether users must authenticate. -->
   <filter>
-    <filter-name>entry</filter-name>
-    <filter-class>io.mpreg.web.security.EntryFilter</filter-class>
+    <filter-name>authentication</filter-name>
+    <filter-class>io.mpreg.web.security.AuthenticationFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
-    <filter-name>entry</filter-name>
+    <filter-name>authentication</filter-name>
     <url-pattern>/ws</url-pattern>
     <url-pattern>/api/*</url-pattern>
   </filter-mapping>
 
   <filter>
     <filter-name>takeover</filter-name>
-    <filter-class>io.mpreg.web.socket.TakeoverFilter</filter-class>
+    <filter-class>io.mpreg.web.endpoint.TakeoverFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -58,7 +58,7 @@
     <location>/error</location>
   </error-page>
 
-  <!-- Servers can put another way in its place, see docs/how-to/secure.md. -->
+  <!-- The server configuration can override this method; see docs/how-to/secure.md. -->
   <login-config>
     <auth-method>BASIC</auth-method>
     <realm-name>mpreg</realm-name>

@@ -161,14 +161,14 @@ final class FrameQueue {
     private BinaryWriter fresh() {
         BinaryWriter kept = spare.poll();
         if (kept == null) {
-            return new BinaryWriter(FrameHead.MOST_BYTES);
+            return new BinaryWriter(FrameHead.MAX_BYTES);
         }
         kept.clear();
         return kept;
     }
 
     private BinaryWriter body(byte[] payload) {
-        BinaryWriter body = new BinaryWriter(FrameHead.MOST_BYTES);
+        BinaryWriter body = new BinaryWriter(FrameHead.MAX_BYTES);
         body.cut(0);
         body.rest(payload);
         return body;

@@ -7,8 +7,8 @@ import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.health.NodeVitals;
 import io.mpreg.ejb.session.EndpointWatch;
-import io.mpreg.ejb.session.SessionDoor;
-import io.mpreg.ejb.session.TicketOffice;
+import io.mpreg.ejb.session.SessionAcceptor;
+import io.mpreg.ejb.session.TicketIssuer;
 import io.mpreg.ejb.session.User;
 import io.mpreg.ejb.storage.LocalVitals;
 import io.mpreg.ejb.storage.StorageInUseException;
@@ -58,8 +58,8 @@ public class NodeBean {
     @Inject StorageOpening opening;
     @Inject StorageProbe probe;
     @Inject NodeVitals vitals;
-    @Inject SessionDoor door;
-    @Inject TicketOffice office;
+    @Inject SessionAcceptor door;
+    @Inject TicketIssuer office;
 
     @PostConstruct
     void start() {

@@ -13,7 +13,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeIdentity;
 import io.mpreg.engine.node.NodeSettings;
-import io.mpreg.engine.session.Dialect;
+import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;

@@ -1,4 +1,7 @@
-/** The answers to requests for addresses that serve no page. For the web container. */
+/**
+ * The error page of the web module. The web container calls it. Start at {@link
+ * io.mpreg.web.ErrorServlet}.
+ */
 @NullMarked
 package io.mpreg.web;
 

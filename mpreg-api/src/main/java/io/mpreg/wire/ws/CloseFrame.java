@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  */
 public record CloseFrame(int code, String reason) {
 
-    private static final int MOST_REASON = FrameHead.MOST_CONTROL - Short.BYTES;
+    private static final int MAX_REASON = FrameHead.MAX_CONTROL - Short.BYTES;
     private static final String CUT = "...";
 
     /**
@@ -61,10 +61,10 @@ public record CloseFrame(int code, String reason) {
     /** A reason cut between two characters to the 123 bytes that a closing frame has room for. */
     public static String fitted(String reason) {
         byte[] utf8 = reason.getBytes(StandardCharsets.UTF_8);
-        if (utf8.length <= MOST_REASON) {
+        if (utf8.length <= MAX_REASON) {
             return reason;
         }
-        int end = MOST_REASON - CUT.length();
+        int end = MAX_REASON - CUT.length();
         while ((utf8[end] & 0xC0) == 0x80) {
             end--;
         }

@@ -7,10 +7,10 @@ package io.mpreg.wire.ws;
 public final class FrameHead {
 
     /** The most bytes of a head. */
-    public static final int MOST_BYTES = 14;
+    public static final int MAX_BYTES = 14;
 
     /** The most bytes of a control frame's payload. */
-    public static final int MOST_CONTROL = 125;
+    public static final int MAX_CONTROL = 125;
 
     static final int FINAL = 0x80;
     static final int RESERVED = 0x70;

@@ -12,7 +12,7 @@ package io.mpreg.wire.ws;
 public final class FrameHeadDecoder {
 
     private final boolean masked;
-    private final byte[] head = new byte[FrameHead.MOST_BYTES];
+    private final byte[] head = new byte[FrameHead.MAX_BYTES];
     private int size;
     private boolean complete;
     private int opcode;
@@ -117,10 +117,10 @@ public final class FrameHeadDecoder {
     private void check() throws ProtocolViolation {
         switch (opcode) {
             case Opcode.PING, Opcode.PONG, Opcode.CLOSE -> {
-                if (!last || payload < 0 || payload > FrameHead.MOST_CONTROL) {
+                if (!last || payload < 0 || payload > FrameHead.MAX_CONTROL) {
                     throw violation(
                             "a control frame is in several parts, or longer than "
-                                    + FrameHead.MOST_CONTROL
+                                    + FrameHead.MAX_CONTROL
                                     + " bytes");
                 }
             }

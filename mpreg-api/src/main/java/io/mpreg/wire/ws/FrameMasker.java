@@ -25,14 +25,14 @@ public final class FrameMasker {
     /**
      * Makes a frame of a whole message.
      *
-     * @param array holds the payload behind {@link FrameHead#MOST_BYTES} unused bytes; both change
+     * @param array holds the payload behind {@link FrameHead#MAX_BYTES} unused bytes; both change
      * @param payload the number of bytes
      */
     public ByteBuffer encode(int opcode, byte[] array, int payload) {
-        int end = FrameHead.MOST_BYTES + payload;
+        int end = FrameHead.MAX_BYTES + payload;
         int key = nextKey();
-        Mask.apply(array, FrameHead.MOST_BYTES, end, key);
-        int at = FrameHead.MOST_BYTES - FrameHead.KEY_BYTES;
+        Mask.apply(array, FrameHead.MAX_BYTES, end, key);
+        int at = FrameHead.MAX_BYTES - FrameHead.KEY_BYTES;
         INTS.set(array, at, key);
         at = FrameHead.put(array, at, opcode, payload, FrameHead.MASKED);
         return ByteBuffer.wrap(array, at, end - at);

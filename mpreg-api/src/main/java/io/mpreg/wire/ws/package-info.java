@@ -1,7 +1,7 @@
 /**
- * The WebSocket codec (RFC 6455): frame heads, masks, closing frames and the key of the opening
- * handshake. Shared by the client and the server's endpoint; not for applications. {@link
- * io.mpreg.wire.ws.FrameHeadDecoder} holds the rules for frames that arrive.
+ * The WebSocket codec (RFC 6455): frame heads, masks, close frames and the handshake key. The
+ * client and the web module share it; it is not for applications. Start at {@link
+ * io.mpreg.wire.ws.FrameHeadDecoder}.
  */
 @NullMarked
 package io.mpreg.wire.ws;

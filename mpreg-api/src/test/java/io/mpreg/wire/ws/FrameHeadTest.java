@@ -63,8 +63,8 @@ class FrameHeadTest {
     void aClientsFrameIsMaskedAndCanBeUnmaskedInPieces() throws Exception {
         FrameMasker masker = new FrameMasker();
         for (int size : SIZES) {
-            byte[] array = new byte[FrameHead.MOST_BYTES + size];
-            Arrays.fill(array, FrameHead.MOST_BYTES, array.length, (byte) 7);
+            byte[] array = new byte[FrameHead.MAX_BYTES + size];
+            Arrays.fill(array, FrameHead.MAX_BYTES, array.length, (byte) 7);
             ByteBuffer frame = masker.encode(Opcode.BINARY, array, size);
             byte[] sent = new byte[frame.remaining()];
             frame.get(sent);

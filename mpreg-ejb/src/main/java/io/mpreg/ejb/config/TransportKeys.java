@@ -4,7 +4,7 @@ import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
-import io.mpreg.engine.session.SessionSettings;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.BreakerSettings;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;

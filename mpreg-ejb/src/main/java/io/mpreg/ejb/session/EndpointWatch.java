@@ -36,7 +36,7 @@ public final class EndpointWatch implements AutoCloseable {
         this.sessions = sessions;
         this.timers = timers;
         this.paused = paused;
-        later();
+        schedule();
     }
 
     /** Watches the endpoints of this server; null if it has no such bean, and needs none. */
@@ -62,20 +62,20 @@ public final class EndpointWatch implements AutoCloseable {
         }
     }
 
-    private void later() {
-        next = timers.schedule(INTERVAL, this::look);
+    private void schedule() {
+        next = timers.schedule(INTERVAL, this::poll);
         if (closed) {
             close();
         }
     }
 
-    private void look() {
+    private void poll() {
         if (closed) {
             return;
         }
-        later();
+        schedule();
         if (paused.getAsBoolean()) {
-            sessions.leave("the server takes no more requests");
+            sessions.closeRemote("the server takes no more requests");
         }
     }
 

@@ -1,6 +1,6 @@
 package io.mpreg.ejb.session;
 
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 
 /**

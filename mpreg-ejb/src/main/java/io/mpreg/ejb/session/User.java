@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record User(String name, Set<String> roles) {
 
     /** Somebody who has not shown who they are. */
-    public static final User NOBODY = new User("", Set.of());
+    public static final User ANONYMOUS = new User("", Set.of());
 
     public User {
         Objects.requireNonNull(name, "name");
@@ -24,14 +24,14 @@ public record User(String name, Set<String> roles) {
     }
 
     /** Whether it is nobody. */
-    public boolean isNobody() {
+    public boolean isAnonymous() {
         return name.isEmpty();
     }
 
     /** Returns the user that the container authenticated, with those roles that the node knows. */
     public static User of(@Nullable Principal principal, Predicate<String> isInRole) {
         return principal == null
-                ? NOBODY
+                ? ANONYMOUS
                 : new User(
                         principal.getName(),
                         Set.copyOf(RoleNames.ALL.stream().filter(isInRole).toList()));

@@ -1,4 +1,7 @@
-/** What the web module sees of the node: sessions for connections. For the endpoints. */
+/**
+ * The beans that open sessions and issue tickets. The web module injects them. Start at {@link
+ * io.mpreg.ejb.session.SessionPort}.
+ */
 @NullMarked
 package io.mpreg.ejb.session;
 

@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.Channel;
 import java.util.function.Consumer;
 
 /** The channel from a session to an application in the same process. An empty frame closes it. */

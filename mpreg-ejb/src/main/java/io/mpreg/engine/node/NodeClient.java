@@ -15,7 +15,7 @@ import io.mpreg.engine.cache.CacheClients;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.session.SessionClient;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
 import java.util.Map;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngineSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
-import io.mpreg.engine.session.SessionSettings;
+import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
 import java.util.Objects;
 

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.engine.session.core.WireValues;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ public final class PayloadCodec implements ValueCodec {
 
     @Override
     public Payload encode(@Nullable Object value) {
-        return Frames.payload(value);
+        return WireValues.payload(value);
     }
 
     @Override

@@ -5,7 +5,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.SessionHost;
+import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.wire.bin.BinaryException;
 import java.lang.System.Logger;
@@ -25,14 +29,14 @@ public final class Session implements FrameReceiver {
 
     private final SessionHost host;
     private final SessionCore core;
-    private final Desks handlers;
-    private final ObjectMessages json;
-    private final CompactMessages binary;
-    private final Holding incompleteFrame;
+    private final SessionHandlers handlers;
+    private final JsonRequests json;
+    private final BinaryRequests binary;
+    private final InputMemory incompleteFrame;
 
     Session(
             SessionHost host,
-            Operations operations,
+            OperationTable operations,
             Caller caller,
             SessionClient client,
             Channel channel,
@@ -47,10 +51,10 @@ public final class Session implements FrameReceiver {
                         dialect,
                         this::releaseMemory,
                         this::unregister);
-        this.handlers = new Desks(core);
-        this.json = new ObjectMessages(core, handlers, operations);
-        this.binary = new CompactMessages(core, handlers, json);
-        this.incompleteFrame = new Holding(host.waiting());
+        this.handlers = new SessionHandlers(core);
+        this.json = new JsonRequests(core, handlers, operations);
+        this.binary = new BinaryRequests(core, handlers, json);
+        this.incompleteFrame = new InputMemory(host.connectionMemory());
     }
 
     /** Returns the id under which the monitor shows this session. */
@@ -64,10 +68,10 @@ public final class Session implements FrameReceiver {
 
     @Override
     public void frame(byte[] frame) {
-        if (core.isOver()) {
+        if (core.isClosed()) {
             return;
         }
-        core.pong();
+        core.peerIsAlive();
         host.counts().received(frame.length);
         if (frame.length > host.settings().maxFrame()) {
             skipped(frame, frame.length);
@@ -76,17 +80,17 @@ public final class Session implements FrameReceiver {
         try {
             together(() -> decode(frame));
         } catch (RuntimeException | Error e) {
-            core.broken(e);
+            core.abort(e);
         }
     }
 
     private void decode(byte[] frame) {
         if (!core.isBinary()) {
-            json.take(frame);
+            json.decode(frame);
             return;
         }
         try {
-            binary.frame(frame);
+            binary.decode(frame);
         } catch (BinaryException e) {
             core.malformed(MpregRequestException.field("frame", String.valueOf(e.getMessage())));
         }
@@ -98,13 +102,13 @@ public final class Session implements FrameReceiver {
     }
 
     @Override
-    public boolean holds(long bytes) {
-        return incompleteFrame.holds(bytes);
+    public boolean reserve(long bytes) {
+        return incompleteFrame.reserve(bytes);
     }
 
     @Override
     public void skipped(byte[] prefix, long bytes) {
-        core.pong();
+        core.peerIsAlive();
         MpregException why = refusal(bytes);
         together(
                 () -> {
@@ -133,7 +137,7 @@ public final class Session implements FrameReceiver {
 
     @Override
     public void pong() {
-        core.pong();
+        core.peerIsAlive();
     }
 
     @Override

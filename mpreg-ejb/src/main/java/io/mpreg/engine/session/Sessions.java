@@ -6,12 +6,17 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.SessionHost;
+import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.session.spi.SessionClients;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.engine.transport.Channel;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.LinkHealth;
 import io.mpreg.engine.transport.TransportCounts;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.ws.CloseCode;
 import java.util.Locale;
 import java.util.Set;
@@ -27,7 +32,7 @@ public final class Sessions implements AutoCloseable {
 
     private final SessionHost host;
     private final SessionClients clients;
-    private final Operations operations = Operations.all();
+    private final OperationTable operations = OperationTable.all();
     private final Set<SessionCore> open;
     private volatile boolean closed;
 
@@ -41,7 +46,7 @@ public final class Sessions implements AutoCloseable {
             SessionClients clients) {
         this.host = new SessionHost(settings, node, platform, ulids, monitor, memory);
         this.clients = clients;
-        this.open = host.open();
+        this.open = host.sessions();
         gauges(monitor);
         sweepLater();
     }
@@ -69,7 +74,7 @@ public final class Sessions implements AutoCloseable {
         monitor.gauge("transport.malformedFrames", counts::malformedFrames);
         monitor.gauge("transport.overflows", counts::overflows);
         monitor.gauge("transport.repliesReplaced", counts::replacedReplies);
-        monitor.gauge("transport.breakers.refused", counts::requestsTurnedAway);
+        monitor.gauge("transport.breakers.refused", counts::breakerRefusals);
         monitor.gauge("transport.waitingMessages", () -> sum(s -> s.outbox().messages()));
         monitor.gauge("transport.waitingBytes", () -> sum(s -> s.outbox().bytes()));
         monitor.gauge("transport.health.score", () -> health.read().score());
@@ -119,7 +124,7 @@ public final class Sessions implements AutoCloseable {
             session.core().close(CloseCode.GOING_AWAY, "the node is stopping");
             throw stopping();
         }
-        session.core().begin();
+        session.core().start();
         return session;
     }
 
@@ -141,7 +146,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Says goodbye to clients over connections; applications in the same process stay. */
-    public void leave(String reason) {
+    public void closeRemote(String reason) {
         for (SessionCore session : open) {
             if (session.caller().origin() == Caller.Origin.REMOTE) {
                 session.close(CloseCode.GOING_AWAY, reason);

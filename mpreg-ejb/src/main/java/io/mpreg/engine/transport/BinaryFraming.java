@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 final class BinaryFraming implements Framing {
 
     /** A buffer that grew beyond this is not kept. */
-    private static final int KEPT = 128 << 10;
+    private static final int MAX_RETAINED_BYTES = 128 << 10;
 
     private @Nullable BinaryWriter buffer;
-    private volatile Dress dress = Dress.NONE;
+    private volatile PeerCapabilities configure = PeerCapabilities.NONE;
 
     @Override
-    public void dress(Dress other) {
-        dress = other;
+    public void configure(PeerCapabilities other) {
+        configure = other;
     }
 
     /** Packs the last message of a frame, which begins there, if it is long enough. */
@@ -35,7 +35,7 @@ final class BinaryFraming implements Framing {
     @Override
     public byte[] frame(List<Outgoing> messages) {
         BinaryWriter out = buffer == null ? new BinaryWriter() : buffer;
-        Dress as = dress;
+        PeerCapabilities as = configure;
         out.clear();
         // A packed message is read by itself.
         out.refers(as.refers() && !as.packs());
@@ -45,7 +45,7 @@ final class BinaryFraming implements Framing {
             pack(out, begin, as.packFrom());
         }
         byte[] frame = out.toBytes();
-        buffer = out.size() <= KEPT ? out : null;
+        buffer = out.size() <= MAX_RETAINED_BYTES ? out : null;
         // Holds on to none of the messages.
         out.clear();
         return frame;

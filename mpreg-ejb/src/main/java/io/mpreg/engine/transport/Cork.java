@@ -36,7 +36,7 @@ public final class Cork {
             return outbox.offer(message, first);
         }
         boolean taken = outbox.hold(message, first);
-        note(mine, outbox);
+        remember(mine, outbox);
         return taken;
     }
 
@@ -46,7 +46,7 @@ public final class Cork {
         if (mine == null) {
             outbox.flush();
         } else {
-            note(mine, outbox);
+            remember(mine, outbox);
         }
     }
 
@@ -60,7 +60,7 @@ public final class Cork {
     }
 
     /** Whether this thread holds back what it sends. */
-    public boolean isIn() {
+    public boolean isActive() {
         return held.current() != null;
     }
 
@@ -70,7 +70,7 @@ public final class Cork {
         }
     }
 
-    private static void note(List<Outbox> held, Outbox outbox) {
+    private static void remember(List<Outbox> held, Outbox outbox) {
         for (int i = held.size() - 1; i >= 0; i--) {
             if (held.get(i) == outbox) {
                 return;

@@ -33,7 +33,7 @@ final class FramePlanner {
     private final OutboxSettings settings;
     private final OutgoingQueue urgent = new OutgoingQueue();
     private final OutgoingQueue pushes = new OutgoingQueue();
-    private Dress peer = Dress.NONE;
+    private PeerCapabilities peer = PeerCapabilities.NONE;
     private long bytes;
     private long transfers;
 
@@ -44,7 +44,7 @@ final class FramePlanner {
         this.settings = settings;
     }
 
-    void dress(Dress capabilities) {
+    void configure(PeerCapabilities capabilities) {
         peer = capabilities;
     }
 
@@ -89,10 +89,10 @@ final class FramePlanner {
             return true;
         }
         long position = pushes.tail();
-        Audience audience =
-                pushes.get(position - 1) instanceof Push last && last.audience().begins(to)
-                        ? last.audience()
-                        : new Audience(to);
+        RecipientList audience =
+                pushes.get(position - 1) instanceof Push last && last.recipients().startsWith(to)
+                        ? last.recipients()
+                        : new RecipientList(to);
         if (!add(new Push(audience, message, replayed), false)) {
             return false;
         }
@@ -118,7 +118,7 @@ final class FramePlanner {
         return push.message().id() == message.id()
                 && !push.replayed()
                 && push.recipientCount() < MAX_RECIPIENTS
-                && push.audience().get(0).isJoinable();
+                && push.recipients().get(0).isJoinable();
     }
 
     /**
@@ -168,7 +168,7 @@ final class FramePlanner {
         if (message == null) {
             return;
         }
-        if (message.isOver()) {
+        if (message.isFinished()) {
             splitting = null;
             bytes -= message.whole();
         } else {

@@ -21,7 +21,7 @@ public interface Framing {
      *
      * @param as may be told by another thread
      */
-    default void dress(Dress as) {}
+    default void configure(PeerCapabilities as) {}
 
     /** Frames of {@code mpreg.v1.json}: an object, or an array of several. */
     static Framing json() {

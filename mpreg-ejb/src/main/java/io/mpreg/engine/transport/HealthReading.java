@@ -18,7 +18,7 @@ public record HealthReading(
         double p95Ms,
         double p99Ms,
         double stability,
-        Trend trend) {
+        HealthTrend trend) {
 
     /** How a connection is. */
     public enum Verdict {
@@ -31,7 +31,7 @@ public record HealthReading(
     }
 
     /** Nothing happened. */
-    static final HealthReading NOTHING = new HealthReading(0, 1, 0, 0, 0, 1, Trend.STABLE);
+    static final HealthReading NOTHING = new HealthReading(0, 1, 0, 0, 0, 1, HealthTrend.STABLE);
 
     private static final double SUCCESS_WEIGHT = 0.4;
     private static final double TREND_WEIGHT = 0.2;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonFraming implements Framing {
 
     /** A buffer that grew beyond this is not kept. */
-    private static final int KEPT = 128 << 10;
+    private static final int MAX_RETAINED_BYTES = 128 << 10;
 
     private @Nullable JsonWriter buffer;
 
@@ -21,7 +21,7 @@ final class JsonFraming implements Framing {
             messages.get(i).write(out);
         }
         out.raw(']');
-        buffer = out.size() <= KEPT ? out : null;
+        buffer = out.size() <= MAX_RETAINED_BYTES ? out : null;
         return messages.size() == 1 ? out.toBytes(1, out.size() - 1) : out.toBytes();
     }
 }

@@ -60,7 +60,7 @@ public final class LinkHealth {
     }
 
     /** Something has ended at that time of the clock which says nothing to the breaker. */
-    public void shown(boolean good, long nanos, long now) {
+    public void recordWithoutBreaker(boolean good, long nanos, long now) {
         slice(now / SLICE_NANOS).add(1, good, nanos);
     }
 
@@ -129,19 +129,19 @@ public final class LinkHealth {
                 trend(early, late));
     }
 
-    private static Trend trend(Sum early, Sum late) {
+    private static HealthTrend trend(Sum early, Sum late) {
         if (late.count > 0 && late.errorRate() >= 0.5) {
-            return Trend.CRITICAL;
+            return HealthTrend.CRITICAL;
         }
         if (early.count == 0 || late.count == 0) {
-            return Trend.STABLE;
+            return HealthTrend.STABLE;
         }
         double errors = late.errorRate() - early.errorRate();
         double slower = late.average() / Math.max(1, early.average());
         if (errors > 0.05 || slower > 1.5) {
-            return Trend.DEGRADING;
+            return HealthTrend.DEGRADING;
         }
-        return errors < -0.05 || slower < 0.67 ? Trend.IMPROVING : Trend.STABLE;
+        return errors < -0.05 || slower < 0.67 ? HealthTrend.IMPROVING : HealthTrend.STABLE;
     }
 
     private Slice slice(long number) {

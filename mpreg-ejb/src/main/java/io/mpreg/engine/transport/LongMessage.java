@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A message that is sent in parts. It is written out when its first part is; each writing of this
  * is the next part.
  *
- * <p><b>Threads.</b> As what it sends; {@link #isOver} by any thread.
+ * <p><b>Threads.</b> As what it sends; {@link #isFinished} by any thread.
  */
 final class LongMessage implements Outgoing {
 
@@ -20,7 +20,7 @@ final class LongMessage implements Outgoing {
     private @Nullable BinaryWriter whole;
     private int at = 1;
     private volatile boolean over;
-    private boolean gone;
+    private boolean completed;
 
     /**
      * @param packFrom from how many bytes on it is packed
@@ -38,7 +38,7 @@ final class LongMessage implements Outgoing {
     }
 
     /** Whether there are no more parts. */
-    boolean isOver() {
+    boolean isFinished() {
         return over;
     }
 
@@ -77,10 +77,10 @@ final class LongMessage implements Outgoing {
     }
 
     @Override
-    public void gone() {
-        if (over && !gone) {
-            gone = true;
-            message.gone();
+    public void completed() {
+        if (over && !completed) {
+            completed = true;
+            message.completed();
         }
     }
 }

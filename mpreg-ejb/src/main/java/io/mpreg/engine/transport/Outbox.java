@@ -2,6 +2,7 @@ package io.mpreg.engine.transport;
 
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.transport.spi.Channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +16,8 @@ import java.util.function.IntFunction;
  * <p>Two classes of traffic: replies and control go first, pushes get at least a quarter of each
  * frame. Bounded in messages and bytes over both: who offers to a full outbox is told so and ends
  * the connection, because nothing that was promised may be lost silently. To keep it from getting
- * there is the task of those who push: {@link Outgoing#gone} tells them when there is room again.
+ * there is the task of those who push: {@link Outgoing#completed} tells them when there is room
+ * again.
  *
  * <p><b>Failure.</b> Whatever a message or the connection throws while a frame is written or sent,
  * the outbox closes and reports it, so that its owner ends the connection.
@@ -29,15 +31,15 @@ public final class Outbox {
     private final Framing framing;
     private final Channel channel;
     private final TransportCounts counts;
-    private final Consumer<Throwable> broken;
+    private final Consumer<Throwable> onFailure;
     private final Object lock = new Object();
 
     // Guarded by lock.
     private final FramePlanner planner;
-    private final Booking booking;
+    private final OutboxMemory memory;
 
     /** The bytes of the frame under way, apart from those of a message in parts. */
-    private long flying;
+    private long inFlightBytes;
 
     private boolean sending;
     private boolean pingDue;
@@ -59,8 +61,8 @@ public final class Outbox {
         this.framing = framing;
         this.channel = channel;
         this.counts = counts;
-        this.booking = new Booking(account);
-        this.broken = broken;
+        this.memory = new OutboxMemory(account);
+        this.onFailure = broken;
     }
 
     /**
@@ -70,7 +72,7 @@ public final class Outbox {
      * @return false if there is no room for it; nothing is taken then
      */
     public boolean offer(Outgoing message, boolean first) {
-        return take(message, first, false);
+        return enqueue(message, first, false);
     }
 
     /**
@@ -81,7 +83,7 @@ public final class Outbox {
      * @return false if there is no room for it; nothing is taken then
      */
     public boolean hold(Outgoing message, boolean first) {
-        return take(message, first, true);
+        return enqueue(message, first, true);
     }
 
     /**
@@ -99,7 +101,7 @@ public final class Outbox {
             for (int i = 0; i < count && taken; i++) {
                 taken = planner.addPublication(to, messages.apply(i), i < replayed);
             }
-            booking.holds(planner.bytes() + flying);
+            memory.update(planner.bytes() + inFlightBytes);
             if (sending || !planner.hasFullFrame()) {
                 return taken;
             }
@@ -109,7 +111,7 @@ public final class Outbox {
         return taken;
     }
 
-    private boolean take(Outgoing message, boolean first, boolean corked) {
+    private boolean enqueue(Outgoing message, boolean first, boolean corked) {
         synchronized (lock) {
             if (closed) {
                 return true;
@@ -117,7 +119,7 @@ public final class Outbox {
             if (!planner.add(message, first)) {
                 return false;
             }
-            booking.holds(planner.bytes() + flying);
+            memory.update(planner.bytes() + inFlightBytes);
             if (sending || (corked && !planner.isWorthAFrame())) {
                 return true;
             }
@@ -139,11 +141,11 @@ public final class Outbox {
     }
 
     /** Says what the other end can undo from now on. */
-    public void dress(Dress as) {
+    public void configure(PeerCapabilities as) {
         synchronized (lock) {
-            planner.dress(as);
+            planner.configure(as);
         }
-        framing.dress(as);
+        framing.configure(as);
     }
 
     /** Sends a ping as soon as no send is under way. */
@@ -179,17 +181,17 @@ public final class Outbox {
     public void close() {
         synchronized (lock) {
             closed = true;
-            flying = 0;
-            booking.holds(0);
+            inFlightBytes = 0;
+            memory.update(0);
             planner.clear();
         }
     }
 
-    private void broke(Throwable failure) {
+    private void fail(Throwable failure) {
         try {
             close();
         } finally {
-            broken.accept(failure);
+            onFailure.accept(failure);
         }
     }
 
@@ -198,23 +200,23 @@ public final class Outbox {
         try {
             sendAll();
         } catch (RuntimeException | Error e) {
-            broke(e);
+            fail(e);
         }
     }
 
     private void sendAll() {
         List<Outgoing> batch = new ArrayList<>();
         while (next(batch)) {
-            byte[] frame = written(batch);
+            byte[] frame = encode(batch);
             if (frame.length == 0) {
-                gone(batch);
+                complete(batch);
                 batch = new ArrayList<>();
                 continue;
             }
             counts.sent(batch.size(), frame.length);
-            Flight flight = new Flight(batch);
+            Send flight = new Send(batch);
             channel.send(frame, flight);
-            if (!flight.isThrough()) {
+            if (!flight.completedInline()) {
                 return;
             }
             batch = new ArrayList<>();
@@ -227,8 +229,8 @@ public final class Outbox {
         synchronized (lock) {
             ping = pingDue && !closed;
             pingDue = false;
-            flying = planner.nextFrame(batch);
-            booking.holds(planner.bytes() + flying);
+            inFlightBytes = planner.nextFrame(batch);
+            memory.update(planner.bytes() + inFlightBytes);
             sending = ping || !batch.isEmpty();
             if (!sending) {
                 return false;
@@ -240,7 +242,7 @@ public final class Outbox {
         return true;
     }
 
-    private byte[] written(List<Outgoing> batch) {
+    private byte[] encode(List<Outgoing> batch) {
         List<Outgoing> wanted = batch;
         for (int i = 0; i < batch.size(); i++) {
             if (!batch.get(i).isWanted()) {
@@ -251,36 +253,36 @@ public final class Outbox {
         return wanted.isEmpty() ? NOTHING : framing.frame(wanted);
     }
 
-    private static void gone(List<Outgoing> batch) {
+    private static void complete(List<Outgoing> batch) {
         int next;
         for (int i = 0; i < batch.size(); i = next) {
             Outgoing first = batch.get(i);
             next = i + 1;
-            while (next < batch.size() && batch.get(next).endsLike(first)) {
+            while (next < batch.size() && batch.get(next).completesWith(first)) {
                 next++;
             }
-            first.gone(next - i);
+            first.completed(next - i);
         }
     }
 
     /** One send under way. */
-    private final class Flight implements Channel.Sent {
+    private final class Send implements Channel.Sent {
 
         private static final int CALLING = 0;
         private static final int RETURNED = 1;
-        private static final int THROUGH = 2;
+        private static final int COMPLETED = 2;
 
         /** Emptied when it is sent: containers hold the last one whom they told of a send. */
         private volatile List<Outgoing> batch;
 
         private final AtomicInteger state = new AtomicInteger(CALLING);
 
-        Flight(List<Outgoing> batch) {
+        Send(List<Outgoing> batch) {
             this.batch = batch;
         }
 
         /** Whether it is through now, when its call has returned; if not, it goes on later. */
-        boolean isThrough() {
+        boolean completedInline() {
             return !state.compareAndSet(CALLING, RETURNED);
         }
 
@@ -289,12 +291,13 @@ public final class Outbox {
             List<Outgoing> gone = batch;
             batch = List.of();
             try {
-                gone(gone);
+                complete(gone);
             } catch (RuntimeException | Error e) {
-                broke(e);
+                fail(e);
                 return;
             }
-            if (!state.compareAndSet(CALLING, THROUGH) && state.compareAndSet(RETURNED, THROUGH)) {
+            if (!state.compareAndSet(CALLING, COMPLETED)
+                    && state.compareAndSet(RETURNED, COMPLETED)) {
                 pump();
             }
         }

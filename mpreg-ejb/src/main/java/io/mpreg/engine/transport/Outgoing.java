@@ -27,19 +27,19 @@ public interface Outgoing {
     }
 
     /** It was handed over to the connection, or left out because nobody wanted it. */
-    default void gone() {}
+    default void completed() {}
 
     /** Whether the same ones are told when it is gone as of the one before it. */
-    default boolean endsLike(Outgoing before) {
+    default boolean completesWith(Outgoing before) {
         return false;
     }
 
     /**
-     * It is gone, and so are those behind it that {@link #endsLike end like} it.
+     * It is gone, and so are those behind it that {@link #completesWith end like} it.
      *
      * @param count how many they are together, at least 1
      */
-    default void gone(int count) {
-        gone();
+    default void completed(int count) {
+        completed();
     }
 }

@@ -21,15 +21,15 @@ final class Push implements Outgoing, Letter {
 
     private final UnifiedMessage message;
     private final boolean replayed;
-    private Audience audience;
+    private RecipientList recipients;
     private int count = 1;
     private int size;
 
     /**
      * @param audience whose first it is for
      */
-    Push(Audience audience, UnifiedMessage message, boolean replayed) {
-        this.audience = audience;
+    Push(RecipientList audience, UnifiedMessage message, boolean replayed) {
+        this.recipients = audience;
         this.message = message;
         this.replayed = replayed;
         this.size = audience.get(0).sizeOf(message);
@@ -45,15 +45,15 @@ final class Push implements Outgoing, Letter {
 
     /** Adds a recipient and returns the number of bytes by which the push grows. */
     int add(Recipient recipient) {
-        audience = audience.with(count, recipient);
+        recipients = recipients.with(count, recipient);
         count++;
         int more = recipient.id().length() + 1;
         size += more;
         return more;
     }
 
-    Audience audience() {
-        return audience;
+    RecipientList recipients() {
+        return recipients;
     }
 
     @Override
@@ -64,7 +64,7 @@ final class Push implements Outgoing, Letter {
     @Override
     public boolean isWanted() {
         for (int i = 0; i < count; i++) {
-            if (audience.get(i).wants(message)) {
+            if (recipients.get(i).wants(message)) {
                 return true;
             }
         }
@@ -75,22 +75,22 @@ final class Push implements Outgoing, Letter {
     public void write(JsonWriter out) {
         out.begin()
                 .field("op", "message")
-                .field("subscription", audience.get(0).id())
+                .field("subscription", recipients.get(0).id())
                 .field("topic", topic())
                 .field("payload", Payloads.toFrame(payload()))
                 .field("headers", headers().values())
                 .field("messageId", id().toString())
                 .field(
                         "timestamp",
-                        audience.get(0).timestamps().text(Instant.ofEpochMilli(millis())))
+                        recipients.get(0).timestamps().text(Instant.ofEpochMilli(millis())))
                 .field("replayed", replayed)
                 .end();
     }
 
     @Override
     public void write(BinaryWriter out) {
-        boolean all = count == 1 || audience.wants(message, count);
-        List<String> ids = all ? audience.ids(count) : audience.wanting(message, count);
+        boolean all = count == 1 || recipients.allWant(message, count);
+        List<String> ids = all ? recipients.ids(count) : recipients.idsWanting(message, count);
         PublishForm.letter(out, ids, this);
     }
 
@@ -125,19 +125,21 @@ final class Push implements Outgoing, Letter {
     }
 
     @Override
-    public boolean endsLike(Outgoing before) {
-        return before instanceof Push other && other.audience == audience && other.count == count;
+    public boolean completesWith(Outgoing before) {
+        return before instanceof Push other
+                && other.recipients == recipients
+                && other.count == count;
     }
 
     @Override
-    public void gone() {
-        gone(1);
+    public void completed() {
+        completed(1);
     }
 
     @Override
-    public void gone(int messages) {
+    public void completed(int messages) {
         for (int i = 0; i < count; i++) {
-            audience.get(i).left(messages);
+            recipients.get(i).left(messages);
         }
     }
 }

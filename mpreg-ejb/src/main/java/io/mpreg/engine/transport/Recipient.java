@@ -16,7 +16,7 @@ public abstract class Recipient {
     private final String id;
     private final boolean joinable;
     private final int envelope;
-    private final Timestamps timestamps;
+    private final TimestampFormat timestamps;
 
     /** Position of its latest push in the {@link FramePlanner}. Guarded by the outbox lock. */
     long lastPosition = -1;
@@ -28,7 +28,7 @@ public abstract class Recipient {
      * @param joinable whether the peer accepts one push for several subscriptions; JSON has no such
      *     form
      */
-    protected Recipient(String id, boolean binary, boolean joinable, Timestamps timestamps) {
+    protected Recipient(String id, boolean binary, boolean joinable, TimestampFormat timestamps) {
         this.id = id;
         this.joinable = joinable && binary;
         this.envelope = (binary ? BINARY_ENVELOPE : JSON_ENVELOPE) + id.length();
@@ -43,7 +43,7 @@ public abstract class Recipient {
         return joinable;
     }
 
-    final Timestamps timestamps() {
+    final TimestampFormat timestamps() {
         return timestamps;
     }
 
@@ -52,8 +52,8 @@ public abstract class Recipient {
         Map<String, String> headers = message.headers().values();
         return envelope
                 + message.topic().value().length()
-                + Sizes.of(message.payload())
-                + (headers.isEmpty() ? 0 : Sizes.of(headers));
+                + SizeEstimate.of(message.payload())
+                + (headers.isEmpty() ? 0 : SizeEstimate.of(headers));
     }
 
     /** Returns whether a publication that waits in the outbox should still be sent. */

@@ -17,7 +17,7 @@ public final class TransportCounts {
     private final LongAdder malformed = new LongAdder();
     private final LongAdder overflows = new LongAdder();
     private final LongAdder replaced = new LongAdder();
-    private final LongAdder turnedAway = new LongAdder();
+    private final LongAdder refusedByBreaker = new LongAdder();
 
     /** A frame came in. */
     public void received(int bytes) {
@@ -48,16 +48,16 @@ public final class TransportCounts {
     }
 
     /** A request is refused because a breaker is open. */
-    public void turnedAway() {
-        turnedAway.increment();
+    public void refusedByBreaker() {
+        refusedByBreaker.increment();
     }
 
     public long replacedReplies() {
         return replaced.sum();
     }
 
-    public long requestsTurnedAway() {
-        return turnedAway.sum();
+    public long breakerRefusals() {
+        return refusedByBreaker.sum();
     }
 
     public long framesIn() {

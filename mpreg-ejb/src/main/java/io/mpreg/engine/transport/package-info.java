@@ -1,6 +1,6 @@
 /**
- * What concerns a connection, whatever is said over it: what waits to be sent, and how well the
- * other side does. For sessions and links.
+ * Outbound buffering, framing and health tracking for any connection. Sessions use it, but it does
+ * not depend on them. Start at {@link io.mpreg.engine.transport.Outbox}.
  */
 @NullMarked
 package io.mpreg.engine.transport;

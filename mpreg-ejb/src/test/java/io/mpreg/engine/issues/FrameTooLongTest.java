@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.SessionNode;
-import io.mpreg.engine.session.SessionSettings;
 import io.mpreg.engine.session.WireClient;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
 import java.nio.charset.StandardCharsets;
@@ -63,8 +63,8 @@ class FrameTooLongTest {
 
     @Test
     void whatIsNotWholeIsPartOfTheMemoryOfTheNode() {
-        assertThat(client.session.holds(900_000)).isTrue();
-        assertThat(client.session.holds(1_100_000)).isFalse();
+        assertThat(client.session.reserve(900_000)).isTrue();
+        assertThat(client.session.reserve(1_100_000)).isFalse();
         assertThat(memory.used()).isEqualTo(900_000);
         client.session.skipped("{\"id\":\"8\"".getBytes(StandardCharsets.UTF_8), MOST);
         assertThat(client.replyTo("8")).containsEntry("code", "MPREG-1429");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.SessionNode;
-import io.mpreg.engine.session.SessionSettings;
 import io.mpreg.engine.session.WireClient;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.Channel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

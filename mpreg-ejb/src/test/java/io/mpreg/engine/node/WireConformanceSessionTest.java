@@ -7,7 +7,7 @@ import static io.mpreg.engine.node.WireJson.number;
 import static io.mpreg.engine.node.WireJson.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.session.SessionSettings;
+import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

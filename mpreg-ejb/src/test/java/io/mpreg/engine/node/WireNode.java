@@ -3,7 +3,7 @@ package io.mpreg.engine.node;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.session.SessionSettings;
+import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.mpreg.engine.node;
 
 import io.mpreg.engine.session.Session;
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

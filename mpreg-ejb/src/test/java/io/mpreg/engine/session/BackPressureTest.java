@@ -3,6 +3,7 @@ package io.mpreg.engine.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
 import java.time.Duration;

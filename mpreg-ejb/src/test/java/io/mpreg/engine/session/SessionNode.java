@@ -31,6 +31,8 @@ import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
 import io.mpreg.engine.time.UlidSource;

@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
 import io.mpreg.wire.json.Json;

@@ -46,18 +46,18 @@ class LinkHealthTest {
     @Test
     void weighsSuccessAndKnowsWhereItGoes() {
         complete(20, true, 1);
-        assertThat(health.read().trend()).isEqualTo(Trend.STABLE);
+        assertThat(health.read().trend()).isEqualTo(HealthTrend.STABLE);
         time.advance(Duration.ofMinutes(2));
         complete(18, true, 1);
         complete(2, false, 1);
-        assertThat(health.read().trend()).isEqualTo(Trend.DEGRADING);
+        assertThat(health.read().trend()).isEqualTo(HealthTrend.DEGRADING);
         assertThat(health.read().successRate()).isCloseTo(0.95, within(0.001));
         complete(30, false, 1);
-        assertThat(health.read().trend()).isEqualTo(Trend.CRITICAL);
+        assertThat(health.read().trend()).isEqualTo(HealthTrend.CRITICAL);
         assertThat(health.isBroken()).isTrue();
         time.advance(Duration.ofMinutes(2));
         complete(50, true, 1);
-        assertThat(health.read().trend()).isEqualTo(Trend.IMPROVING);
+        assertThat(health.read().trend()).isEqualTo(HealthTrend.IMPROVING);
         time.advance(Duration.ofMinutes(6));
         assertThat(health.read()).isEqualTo(HealthReading.NOTHING);
     }

@@ -13,6 +13,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonWriter;
 import java.util.ArrayDeque;
@@ -98,7 +99,7 @@ class OutboxTest {
             }
 
             @Override
-            public void gone() {
+            public void completed() {
                 gone.add(number);
             }
         };
@@ -266,7 +267,7 @@ class OutboxTest {
                     }
 
                     @Override
-                    public void gone() {
+                    public void completed() {
                         if (next[0]++ < 100_000) {
                             outbox.offer(chain[0], false);
                         }
@@ -323,7 +324,7 @@ class OutboxTest {
         private int left;
 
         CountingRecipient(String id, boolean joinable) {
-            super(id, true, joinable, new Timestamps());
+            super(id, true, joinable, new TimestampFormat());
         }
 
         @Override
@@ -432,7 +433,7 @@ class OutboxTest {
         return written.stream()
                 .flatMap(
                         push ->
-                                push.audience().ids(push.recipientCount()).stream()
+                                push.recipients().ids(push.recipientCount()).stream()
                                         .filter(to.id()::equals)
                                         .map(id -> push.message()))
                 .toList();

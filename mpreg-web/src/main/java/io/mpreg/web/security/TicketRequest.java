@@ -17,12 +17,12 @@ final class TicketRequest extends SessionlessRequest {
 
     @Override
     public @Nullable Principal getUserPrincipal() {
-        return user.isNobody() ? null : user::name;
+        return user.isAnonymous() ? null : user::name;
     }
 
     @Override
     public @Nullable String getRemoteUser() {
-        return user.isNobody() ? null : user.name();
+        return user.isAnonymous() ? null : user.name();
     }
 
     @Override

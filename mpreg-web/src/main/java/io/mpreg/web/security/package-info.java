@@ -1,4 +1,7 @@
-/** Who may enter: authentication by the container, and tickets for pages. For the web container. */
+/**
+ * Authentication by the container, and tickets for browsers. The web container calls it before the
+ * endpoint. Start at {@link io.mpreg.web.security.AuthenticationFilter}.
+ */
 @NullMarked
 package io.mpreg.web.security;
 

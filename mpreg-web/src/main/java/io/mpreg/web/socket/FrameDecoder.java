@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class FrameDecoder {
 
     /** A frame that says that it is longer gets more room only when so much of it is there. */
-    static final int CREDIT = 256 << 10;
+    static final int UNRESERVED_BYTES = 256 << 10;
 
     /** How much of a message that is left out is kept, to see what it was. */
-    static final int BEGINNING = 4 << 10;
+    static final int PREFIX_BYTES = 4 << 10;
 
     private static final byte[] NOTHING = {};
 
@@ -38,12 +38,12 @@ final class FrameDecoder {
     private @Nullable ByteArrayOutputStream parts;
 
     /** Whether the sink keeps memory for the message. */
-    private boolean held;
+    private boolean reserved;
 
     /** The beginning of a message that is left out; null if none is. */
-    private @Nullable ByteArrayOutputStream left;
+    private @Nullable ByteArrayOutputStream skippedPrefix;
 
-    private long leftBytes;
+    private long skippedBytes;
 
     FrameDecoder(Sink sink, ChannelOptions options) {
         this.sink = sink;
@@ -62,7 +62,7 @@ final class FrameDecoder {
          * @param bytes how many it has now; 0 when it is over
          * @return false if there is none; the message is left out then
          */
-        boolean holds(long bytes);
+        boolean reserve(long bytes);
 
         /**
          * A message was left out, because it is too long or there is no memory for it.
@@ -91,40 +91,40 @@ final class FrameDecoder {
                 if (!head.isComplete()) {
                     return;
                 }
-                begin();
+                beginFrame();
             }
             int more = (int) Math.min(to - at, head.payload() - filled);
-            if (isLeftOut() || !hasRoom(filled + more)) {
-                leave(bytes, at, more);
+            if (isSkipping() || !hasRoom(filled + more)) {
+                skip(bytes, at, more);
             } else {
                 System.arraycopy(bytes, at, payload, (int) filled, more);
             }
             filled += more;
             at += more;
             if (filled == head.payload()) {
-                whole();
+                endFrame();
                 head.next();
             }
         }
     }
 
-    private void begin() throws ProtocolViolation {
+    private void beginFrame() throws ProtocolViolation {
         boolean data = !Opcode.isControl(head.opcode());
         if (data && head.opcode() != Opcode.CONTINUATION && head.opcode() != options.opcode()) {
             throw new ProtocolViolation(CloseCode.UNSUPPORTED, options.wrongTypeReason());
         }
         filled = 0;
-        if (data && left == null && head.payload() > options.maxFrame() - partsSize()) {
-            leaveOut();
+        if (data && skippedPrefix == null && head.payload() > options.maxFrame() - partsSize()) {
+            startSkipping();
         }
         payload =
-                head.payload() == 0 || isLeftOut()
+                head.payload() == 0 || isSkipping()
                         ? NOTHING
-                        : new byte[(int) Math.min(head.payload(), CREDIT)];
+                        : new byte[(int) Math.min(head.payload(), UNRESERVED_BYTES)];
     }
 
     /** Whether more has to come of a message. */
-    boolean isWithin() {
+    boolean isWithinMessage() {
         return head.isWithinMessage();
     }
 
@@ -137,62 +137,62 @@ final class FrameDecoder {
             return true;
         }
         int larger = (int) Math.max(needed, Math.min(head.payload(), 2L * payload.length));
-        if (!holds((long) partsSize() + larger)) {
-            leaveOut();
+        if (!reserve((long) partsSize() + larger)) {
+            startSkipping();
             return false;
         }
         payload = Arrays.copyOf(payload, larger);
         return true;
     }
 
-    private boolean holds(long bytes) {
-        if (bytes <= CREDIT) {
+    private boolean reserve(long bytes) {
+        if (bytes <= UNRESERVED_BYTES) {
             return true;
         }
-        held = true;
-        return sink.holds(bytes);
+        reserved = true;
+        return sink.reserve(bytes);
     }
 
-    private void over() {
-        if (held) {
-            held = false;
-            sink.holds(0);
+    private void release() {
+        if (reserved) {
+            reserved = false;
+            sink.reserve(0);
         }
     }
 
-    private boolean isLeftOut() {
-        return left != null && !Opcode.isControl(head.opcode());
+    private boolean isSkipping() {
+        return skippedPrefix != null && !Opcode.isControl(head.opcode());
     }
 
     /* Keeps no more than the beginning of the message under way. */
-    private void leaveOut() {
+    private void startSkipping() {
         ByteArrayOutputStream beginning = new ByteArrayOutputStream();
         ByteArrayOutputStream before = parts;
         byte[] some = payload;
-        left = beginning;
-        leftBytes = partsSize();
+        skippedPrefix = beginning;
+        skippedBytes = partsSize();
         parts = null;
         payload = NOTHING;
         if (before != null) {
             byte[] all = before.toByteArray();
-            beginning.write(all, 0, Math.min(all.length, BEGINNING));
+            beginning.write(all, 0, Math.min(all.length, PREFIX_BYTES));
         }
-        keep(some, 0, (int) filled, 0);
-        over();
+        keepPrefix(some, 0, (int) filled, 0);
+        release();
     }
 
-    private void leave(byte[] bytes, int from, int count) {
-        keep(bytes, from, count, filled);
+    private void skip(byte[] bytes, int from, int count) {
+        keepPrefix(bytes, from, count, filled);
     }
 
-    private void keep(byte[] bytes, int from, int count, long place) {
-        ByteArrayOutputStream beginning = Objects.requireNonNull(left);
-        for (int i = 0; i < count && beginning.size() < BEGINNING; i++) {
+    private void keepPrefix(byte[] bytes, int from, int count, long place) {
+        ByteArrayOutputStream beginning = Objects.requireNonNull(skippedPrefix);
+        for (int i = 0; i < count && beginning.size() < PREFIX_BYTES; i++) {
             beginning.write(bytes[from + i] ^ Mask.keyAfter(head.key(), place + i));
         }
     }
 
-    private void whole() throws ProtocolViolation {
+    private void endFrame() throws ProtocolViolation {
         byte[] bytes = payload;
         payload = NOTHING;
         if (Opcode.isControl(head.opcode())) {
@@ -200,12 +200,12 @@ final class FrameDecoder {
             sink.control(head.opcode(), bytes);
             return;
         }
-        ByteArrayOutputStream beginning = left;
+        ByteArrayOutputStream beginning = skippedPrefix;
         if (beginning != null) {
-            leftBytes += head.payload();
+            skippedBytes += head.payload();
             if (head.isLast()) {
-                left = null;
-                sink.skipped(beginning.toByteArray(), leftBytes);
+                skippedPrefix = null;
+                sink.skipped(beginning.toByteArray(), skippedBytes);
             }
             return;
         }
@@ -217,7 +217,7 @@ final class FrameDecoder {
         ByteArrayOutputStream all = parts;
         if (all == null && head.isLast()) {
             sink.message(bytes);
-            over();
+            release();
             return;
         }
         if (all == null) {
@@ -228,10 +228,10 @@ final class FrameDecoder {
         if (head.isLast()) {
             parts = null;
             sink.message(all.toByteArray());
-            over();
-        } else if (!holds(all.size())) {
+            release();
+        } else if (!reserve(all.size())) {
             filled = 0;
-            leaveOut();
+            startSkipping();
         }
     }
 }

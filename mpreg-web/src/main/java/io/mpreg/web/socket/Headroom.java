@@ -21,13 +21,13 @@ final class Headroom {
     static final int LIMIT = 32 << 10;
 
     /** The largest frame that is written on the calling thread; larger ones would use it up. */
-    static final int LARGEST = LIMIT / 2;
+    static final int MAX_INLINE_FRAME = LIMIT / 2;
 
     /** With more than that under way, even a ping might wait; those of the heartbeat are left. */
-    private static final int FULL = 3 * LIMIT;
+    private static final int MAX_UNREAD_FOR_PING = 3 * LIMIT;
 
     /** The most that is written to who does not read, where writing does not wait. */
-    private static final int MOST = 32 * LIMIT;
+    private static final int MAX_UNREAD = 32 * LIMIT;
 
     /** How long a ping is, as a frame. */
     private static final int PING = 2 + Long.BYTES;
@@ -49,8 +49,8 @@ final class Headroom {
      *
      * @return whether it may be written on the calling thread
      */
-    synchronized boolean takes(int bytes) {
-        boolean small = bytes <= LARGEST;
+    synchronized boolean admitInline(int bytes) {
+        boolean small = bytes <= MAX_INLINE_FRAME;
         boolean fits = written - read + bytes <= LIMIT;
         wanted |= small;
         written += bytes;
@@ -58,27 +58,27 @@ final class Headroom {
     }
 
     /** What a ping is to carry that should be sent now; null if none should. */
-    synchronized @Nullable ByteBuffer due() {
+    synchronized @Nullable ByteBuffer blockingPingDue() {
         long unread = written - read;
-        if (!wanted || asked != null || unread < LIMIT / 2 || unread > FULL) {
+        if (!wanted || asked != null || unread < LIMIT / 2 || unread > MAX_UNREAD_FOR_PING) {
             return null;
         }
         return mark();
     }
 
     /** Notes that so many bytes are written in a way that does not wait. */
-    synchronized void noted(int bytes) {
+    synchronized void addWritten(int bytes) {
         written += bytes;
     }
 
     /** Whether a thread that waited until everything is written would not wait. */
-    synchronized boolean isSure() {
+    synchronized boolean canFlush() {
         return written - read <= LIMIT;
     }
 
     /** Whether so much is not known to have been read that no more should be written. */
     synchronized boolean isUsedUp() {
-        return written - read > MOST;
+        return written - read > MAX_UNREAD;
     }
 
     /**
@@ -86,7 +86,7 @@ final class Headroom {
      *
      * @param kept how many of the bytes written last have not left yet
      */
-    synchronized boolean isAsking(int kept) {
+    synchronized boolean expectsPong(int kept) {
         return asked != null && asked.written() + PING <= written - kept;
     }
 
@@ -94,7 +94,7 @@ final class Headroom {
      * What a ping is to carry that should be sent now, where sending it does not wait; null if none
      * should.
      */
-    synchronized @Nullable ByteBuffer wants() {
+    synchronized @Nullable ByteBuffer pingDue() {
         return asked == null && written - read >= LIMIT / 2 ? mark() : null;
     }
 

@@ -8,21 +8,21 @@ import java.util.concurrent.ArrayBlockingQueue;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class ReadBuffers {
+public final class ReadBuffers {
 
     /** The most that Open Liberty reads into buffers that it uses again. */
     static final int BYTES = 64 << 10;
 
-    private static final int KEPT = 32;
+    private static final int CAPACITY = 32;
 
-    private final ArrayBlockingQueue<byte[]> free = new ArrayBlockingQueue<>(KEPT);
+    private final ArrayBlockingQueue<byte[]> free = new ArrayBlockingQueue<>(CAPACITY);
 
     byte[] take() {
         byte[] kept = free.poll();
         return kept == null ? new byte[BYTES] : kept;
     }
 
-    void give(byte[] buffer) {
+    void release(byte[] buffer) {
         free.offer(buffer);
     }
 }

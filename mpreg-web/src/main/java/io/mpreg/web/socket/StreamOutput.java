@@ -1,6 +1,6 @@
 package io.mpreg.web.socket;
 
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.ws.FrameHead;
 import io.mpreg.wire.ws.Opcode;
@@ -36,14 +36,14 @@ final class StreamOutput implements WriteListener {
 
     private static final int SMALL = 4 << 10;
 
-    private static final int LONGEST_PONG = 2 + FrameHead.MOST_CONTROL;
+    private static final int MAX_PONG = 2 + FrameHead.MAX_CONTROL;
 
     // Of a message that says nothing: version, type, length.
     private static final int LENGTH_BYTES = 4;
-    private static final int LEAST_FILLING = 4 + 2 + LENGTH_BYTES;
+    private static final int MIN_PADDING = 4 + 2 + LENGTH_BYTES;
 
     /** For frames whose sender need not know. */
-    private static final Channel.Sent NOBODY =
+    private static final Channel.Sent NO_CALLBACK =
             new Channel.Sent() {
                 @Override
                 public void sent() {}
@@ -61,28 +61,28 @@ final class StreamOutput implements WriteListener {
     private final AtomicReference<byte @Nullable []> pong = new AtomicReference<>();
 
     /** What a closing frame is to carry. */
-    private final AtomicReference<byte @Nullable []> parting = new AtomicReference<>();
+    private final AtomicReference<byte @Nullable []> closePayload = new AtomicReference<>();
 
     /** Whether the heartbeat wants a ping. */
-    private final AtomicBoolean beat = new AtomicBoolean();
+    private final AtomicBoolean pingDue = new AtomicBoolean();
 
     /** The message under way: its session sends one at a time. */
     private final ConcurrentLinkedQueue<Piece> waiting = new ConcurrentLinkedQueue<>();
 
     /** How often somebody has asked for writing since the one who writes has last looked. */
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger writeRequests = new AtomicInteger();
 
     private volatile long taken;
     private volatile long written;
     private volatile @Nullable Throwable broken;
-    private volatile @Nullable Runnable last;
+    private volatile @Nullable Runnable onEnd;
 
     // Of the one who writes.
     private @Nullable Piece current;
-    private int gathered;
+    private int buffered;
     private boolean unflushed;
-    private boolean parted;
-    private boolean over;
+    private boolean closeSent;
+    private boolean finished;
 
     /**
      * @param data the opcode that messages have
@@ -145,13 +145,13 @@ final class StreamOutput implements WriteListener {
 
     /** Writes a closing frame, before messages that wait. */
     void close(byte[] payload) {
-        parting.set(payload);
+        closePayload.set(payload);
         write();
     }
 
     /** Sends a ping, whose pong will say how much has been read. */
     void ping() {
-        beat.set(true);
+        pingDue.set(true);
         write();
     }
 
@@ -163,7 +163,7 @@ final class StreamOutput implements WriteListener {
 
     /** Does something when what is under way is written, or cannot be; nothing is written then. */
     void end(Runnable action) {
-        last = action;
+        onEnd = action;
         write();
     }
 
@@ -180,33 +180,33 @@ final class StreamOutput implements WriteListener {
 
     /* Writes what waits, unless another thread is at it, which does it then. Never waits. */
     private void write() {
-        if (asked.getAndIncrement() != 0) {
+        if (writeRequests.getAndIncrement() != 0) {
             return;
         }
         int seen = 1;
         do {
             try {
-                turn();
+                drain();
             } catch (IOException | RuntimeException | Error e) {
                 // Otherwise nobody would write any more, and nobody would know.
                 fail(e);
             }
-            seen = asked.addAndGet(-seen);
+            seen = writeRequests.addAndGet(-seen);
         } while (seen != 0);
     }
 
-    private void turn() throws IOException {
+    private void drain() throws IOException {
         Throwable why = broken;
         if (why != null) {
             fail(why);
             return;
         }
-        while (!over && isReady()) {
+        while (!finished && isReady()) {
             Piece piece = current;
             byte[] second = piece == null ? null : piece.second;
             if (piece != null && second != null) {
                 put(second);
-                through(piece);
+                complete(piece);
                 continue;
             }
             piece = next();
@@ -219,17 +219,17 @@ final class StreamOutput implements WriteListener {
             }
             put(piece.first);
             if (piece.second == null) {
-                through(piece);
+                complete(piece);
             }
         }
-        if (over) {
-            giveUp();
+        if (finished) {
+            failPending();
         }
     }
 
-    private void through(Piece piece) {
+    private void complete(Piece piece) {
         current = null;
-        if (piece.sent != NOBODY) {
+        if (piece.sent != NO_CALLBACK) {
             written++;
         }
         piece.sent.sent();
@@ -242,25 +242,25 @@ final class StreamOutput implements WriteListener {
     }
 
     private @Nullable Piece next() {
-        byte[] goodbye = parting.getAndSet(null);
+        byte[] goodbye = closePayload.getAndSet(null);
         if (goodbye != null) {
-            parted = true;
-            return new Piece(Opcode.CLOSE, goodbye, NOBODY);
+            closeSent = true;
+            return new Piece(Opcode.CLOSE, goodbye, NO_CALLBACK);
         }
         byte[] ping = pong.getAndSet(null);
         if (ping != null) {
-            return new Piece(Opcode.PONG, ping, NOBODY);
+            return new Piece(Opcode.PONG, ping, NO_CALLBACK);
         }
-        ByteBuffer mark = beat.getAndSet(false) ? headroom.mark() : headroom.wants();
+        ByteBuffer mark = pingDue.getAndSet(false) ? headroom.mark() : headroom.pingDue();
         if (mark != null) {
-            return new Piece(Opcode.PING, mark.array(), NOBODY);
+            return new Piece(Opcode.PING, mark.array(), NO_CALLBACK);
         }
-        return headroom.isUsedUp() || last != null ? null : waiting.poll();
+        return headroom.isUsedUp() || onEnd != null ? null : waiting.poll();
     }
 
     private void put(byte[] bytes) throws IOException {
-        headroom.noted(bytes.length);
-        gathered = (gathered + bytes.length) % BLOCK;
+        headroom.addWritten(bytes.length);
+        buffered = (buffered + bytes.length) % BLOCK;
         unflushed = true;
         stream.write(bytes);
     }
@@ -270,26 +270,25 @@ final class StreamOutput implements WriteListener {
         if (!unflushed) {
             return true;
         }
-        if (gathered > 0 && !headroom.isSure()) {
-            if (!parted && last == null && headroom.isAsking(gathered)) {
+        if (buffered > 0 && !headroom.canFlush()) {
+            if (!closeSent && onEnd == null && headroom.expectsPong(buffered)) {
                 return true;
             }
-            put(data == Opcode.TEXT ? pongs(BLOCK - gathered) : filling(BLOCK - gathered));
+            put(data == Opcode.TEXT ? pongs(BLOCK - buffered) : padding(BLOCK - buffered));
             if (!isReady()) {
                 return false;
             }
         }
-        gathered = 0;
+        buffered = 0;
         unflushed = false;
         stream.flush();
         return true;
     }
 
     /** A frame that says nothing: of so many bytes, or a block more if there is none so short. */
-    static byte[] filling(int wanted) {
+    static byte[] padding(int wanted) {
         boolean none =
-                wanted < LEAST_FILLING
-                        || FrameHead.bytes(wanted - 2) != FrameHead.bytes(wanted - 4);
+                wanted < MIN_PADDING || FrameHead.bytes(wanted - 2) != FrameHead.bytes(wanted - 4);
         int bytes = none ? wanted + BLOCK : wanted;
         int head = FrameHead.bytes(bytes - 2);
         byte[] frame = Arrays.copyOf(FrameHead.of(Opcode.BINARY, bytes - head), bytes);
@@ -311,7 +310,7 @@ final class StreamOutput implements WriteListener {
         byte[] frames = new byte[wanted < 2 ? wanted + BLOCK : wanted];
         for (int at = 0; at < frames.length; ) {
             int left = frames.length - at;
-            int bytes = left == LONGEST_PONG + 1 ? LONGEST_PONG - 1 : Math.min(left, LONGEST_PONG);
+            int bytes = left == MAX_PONG + 1 ? MAX_PONG - 1 : Math.min(left, MAX_PONG);
             FrameHead.put(frames, at + 2, Opcode.PONG, bytes - 2);
             at += bytes;
         }
@@ -319,11 +318,11 @@ final class StreamOutput implements WriteListener {
     }
 
     private void fail(Throwable failure) {
-        boolean first = !over;
-        over = true;
+        boolean first = !finished;
+        finished = true;
         broken = null;
         try {
-            giveUp();
+            failPending();
         } finally {
             if (first) {
                 failed.accept(failure);
@@ -331,7 +330,7 @@ final class StreamOutput implements WriteListener {
         }
     }
 
-    private void giveUp() {
+    private void failPending() {
         Piece piece = current == null ? waiting.poll() : current;
         current = null;
         while (piece != null) {
@@ -342,10 +341,10 @@ final class StreamOutput implements WriteListener {
     }
 
     private void finish() {
-        Runnable action = last;
+        Runnable action = onEnd;
         if (action != null) {
-            over = true;
-            last = null;
+            finished = true;
+            onEnd = null;
             action.run();
         }
     }

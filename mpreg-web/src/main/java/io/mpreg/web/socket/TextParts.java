@@ -12,18 +12,18 @@ import java.nio.charset.StandardCharsets;
  */
 final class TextParts {
 
-    private final FrameReceiver session;
+    private final FrameReceiver receiver;
     private final int most;
     private ByteArrayOutputStream text = new ByteArrayOutputStream(0);
     private long bytes;
-    private boolean left;
+    private boolean skipping;
 
     /**
      * @param session gets the texts
      * @param most how many bytes one may have
      */
     TextParts(FrameReceiver session, int most) {
-        this.session = session;
+        this.receiver = session;
         this.most = most;
     }
 
@@ -31,47 +31,50 @@ final class TextParts {
     void take(String part, boolean last) {
         byte[] utf8 = part.getBytes(StandardCharsets.UTF_8);
         if (last && bytes == 0) {
-            session.frame(utf8);
+            receiver.frame(utf8);
             return;
         }
         bytes += utf8.length;
-        if (!left && !hasRoom()) {
-            leaveOut();
+        if (!skipping && !hasRoom()) {
+            startSkipping();
         }
-        int size = left ? Math.min(utf8.length, FrameDecoder.BEGINNING - text.size()) : utf8.length;
+        int size =
+                skipping
+                        ? Math.min(utf8.length, FrameDecoder.PREFIX_BYTES - text.size())
+                        : utf8.length;
         text.write(utf8, 0, Math.max(0, size));
         if (last) {
-            whole();
+            finish();
         } else {
             // A text can take long: what comes of it is a sign of life.
-            session.pong();
+            receiver.pong();
         }
     }
 
     private boolean hasRoom() {
-        return bytes <= FrameDecoder.CREDIT || bytes <= most && session.holds(bytes);
+        return bytes <= FrameDecoder.UNRESERVED_BYTES || bytes <= most && receiver.reserve(bytes);
     }
 
-    private void leaveOut() {
+    private void startSkipping() {
         byte[] before = text.toByteArray();
         text = new ByteArrayOutputStream(0);
-        text.write(before, 0, Math.min(before.length, FrameDecoder.BEGINNING));
-        left = true;
-        session.holds(0);
+        text.write(before, 0, Math.min(before.length, FrameDecoder.PREFIX_BYTES));
+        skipping = true;
+        receiver.reserve(0);
     }
 
-    private void whole() {
+    private void finish() {
         byte[] all = text.toByteArray();
         long size = bytes;
-        boolean skipped = left;
+        boolean skipped = skipping;
         text = new ByteArrayOutputStream(0);
         bytes = 0;
-        left = false;
+        skipping = false;
         if (skipped) {
-            session.skipped(all, size);
+            receiver.skipped(all, size);
         } else {
-            session.frame(all);
-            session.holds(0);
+            receiver.frame(all);
+            receiver.reserve(0);
         }
     }
 }

@@ -36,7 +36,7 @@ class FrameDecoderTest {
                     }
 
                     @Override
-                    public boolean holds(long bytes) {
+                    public boolean reserve(long bytes) {
                         held = bytes;
                         return bytes <= memory;
                     }
@@ -165,7 +165,8 @@ class FrameDecoderTest {
                         + (MOST + 1)
                         + " "
                         + Arrays.hashCode(
-                                Arrays.copyOf(long1, Math.min(MOST + 1, FrameDecoder.BEGINNING)));
+                                Arrays.copyOf(
+                                        long1, Math.min(MOST + 1, FrameDecoder.PREFIX_BYTES)));
         String message = "message " + Arrays.hashCode(short1);
         assertThat(got).hasSize(5).startsWith(skipped, message).endsWith(message);
         assertThat(got.get(2)).startsWith(Opcode.PING + " ");
@@ -183,7 +184,7 @@ class FrameDecoderTest {
         for (int at = 0; at < frame.length; at += 10_001) {
             decoder.take(frame, at, Math.min(at + 10_001, frame.length));
         }
-        byte[] beginning = Arrays.copyOf(payload, FrameDecoder.BEGINNING);
+        byte[] beginning = Arrays.copyOf(payload, FrameDecoder.PREFIX_BYTES);
         assertThat(got)
                 .containsExactly("skipped " + payload.length + " " + Arrays.hashCode(beginning));
         assertThat(held).isZero();

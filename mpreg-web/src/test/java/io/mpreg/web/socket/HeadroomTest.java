@@ -16,30 +16,34 @@ class HeadroomTest {
     @Test
     void takesSmallFramesUntilTheLimitAndNoneBeyond() {
         int taken = 0;
-        while (headroom.takes(SMALL)) {
+        while (headroom.admitInline(SMALL)) {
             taken += SMALL;
         }
         assertThat(taken).isEqualTo(Headroom.LIMIT / SMALL * SMALL);
-        assertThat(headroom.takes(1)).isFalse();
+        assertThat(headroom.admitInline(1)).isFalse();
     }
 
     @Test
     void leavesLargeFramesToTheContainer() {
-        assertThat(headroom.takes(Headroom.LARGEST + 1)).isFalse();
-        assertThat(headroom.takes(Headroom.LARGEST - 1)).isTrue();
+        assertThat(headroom.admitInline(Headroom.MAX_INLINE_FRAME + 1)).isFalse();
+        assertThat(headroom.admitInline(Headroom.MAX_INLINE_FRAME - 1)).isTrue();
     }
 
     @Test
     void asksOnceWhenHalfIsUsedAndGoesOnWhenAnswered() {
-        assertThat(headroom.due()).isNull();
+        assertThat(headroom.blockingPingDue()).isNull();
         fill(Headroom.LIMIT / 2);
         ByteBuffer mark = due();
-        assertThat(headroom.due()).as("one ping at a time").isNull();
+        assertThat(headroom.blockingPingDue()).as("one ping at a time").isNull();
         fill(Headroom.LIMIT / 2);
-        assertThat(headroom.takes(1)).as("full").isFalse();
+        assertThat(headroom.admitInline(1)).as("full").isFalse();
         headroom.answered(mark);
-        assertThat(headroom.takes(SMALL)).as("what came before the ping has been read").isTrue();
-        assertThat(headroom.takes(Headroom.LARGEST)).as("but not what came after it").isFalse();
+        assertThat(headroom.admitInline(SMALL))
+                .as("what came before the ping has been read")
+                .isTrue();
+        assertThat(headroom.admitInline(Headroom.MAX_INLINE_FRAME))
+                .as("but not what came after it")
+                .isFalse();
     }
 
     @Test
@@ -48,38 +52,38 @@ class HeadroomTest {
         ByteBuffer mark = due();
         headroom.answered(ByteBuffer.allocate(0));
         headroom.answered(ByteBuffer.allocate(Long.BYTES).putLong(mark.getLong(0) + 1).flip());
-        assertThat(headroom.takes(1)).isFalse();
+        assertThat(headroom.admitInline(1)).isFalse();
         headroom.answered(mark.duplicate());
-        assertThat(headroom.takes(SMALL)).isTrue();
+        assertThat(headroom.admitInline(SMALL)).isTrue();
         fill(Headroom.LIMIT - SMALL);
         headroom.answered(mark);
-        assertThat(headroom.takes(1)).as("an answer counts once").isFalse();
+        assertThat(headroom.admitInline(1)).as("an answer counts once").isFalse();
     }
 
     @Test
     void doesNotAskWhenEvenThePingMightWait() {
-        assertThat(headroom.takes(SMALL)).isTrue();
-        assertThat(headroom.takes(4 * Headroom.LIMIT)).isFalse();
-        assertThat(headroom.due()).isNull();
+        assertThat(headroom.admitInline(SMALL)).isTrue();
+        assertThat(headroom.admitInline(4 * Headroom.LIMIT)).isFalse();
+        assertThat(headroom.blockingPingDue()).isNull();
         headroom.answered(headroom.mark());
-        assertThat(headroom.takes(SMALL)).as("the heartbeat's ping was answered").isTrue();
+        assertThat(headroom.admitInline(SMALL)).as("the heartbeat's ping was answered").isTrue();
     }
 
     @Test
     void doesNotAskForTheSakeOfLargeFrames() {
-        assertThat(headroom.takes(Headroom.LARGEST + 1)).isFalse();
-        assertThat(headroom.due()).isNull();
-        headroom.takes(SMALL);
-        assertThat(headroom.due()).isNotNull();
+        assertThat(headroom.admitInline(Headroom.MAX_INLINE_FRAME + 1)).isFalse();
+        assertThat(headroom.blockingPingDue()).isNull();
+        headroom.admitInline(SMALL);
+        assertThat(headroom.blockingPingDue()).isNotNull();
     }
 
     private ByteBuffer due() {
-        return Objects.requireNonNull(headroom.due());
+        return Objects.requireNonNull(headroom.blockingPingDue());
     }
 
     private void fill(int bytes) {
         for (int left = bytes; left > 0; left -= SMALL) {
-            headroom.takes(Math.min(left, SMALL));
+            headroom.admitInline(Math.min(left, SMALL));
         }
     }
 }

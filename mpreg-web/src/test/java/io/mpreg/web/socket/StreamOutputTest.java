@@ -2,7 +2,7 @@ package io.mpreg.web.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.transport.Channel;
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.ws.Opcode;
@@ -235,7 +235,7 @@ class StreamOutputTest {
     @Test
     void fillsUpWithFramesThatAreSteppedOver() {
         for (int wanted = 1; wanted < 400; wanted++) {
-            byte[] frame = StreamOutput.filling(wanted);
+            byte[] frame = StreamOutput.padding(wanted);
             int bytes = frame.length;
             assertThat(bytes).isIn(wanted, wanted + StreamOutput.BLOCK);
             assertThat(frame[0]).isEqualTo((byte) 0x82);

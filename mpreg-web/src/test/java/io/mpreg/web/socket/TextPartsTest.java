@@ -25,7 +25,7 @@ class TextPartsTest {
                             new Class<?>[] {FrameReceiver.class},
                             (self, method, arguments) -> {
                                 switch (method.getName()) {
-                                    case "holds" -> {
+                                    case "reserve" -> {
                                         held = (long) arguments[0];
                                         return held <= memory;
                                     }

@@ -19,7 +19,7 @@ public interface FrameReceiver {
      * @param bytes the size so far; 0 releases the reservation
      * @return false if the node is short of memory; the frame must then be {@link #skipped}
      */
-    boolean holds(long bytes);
+    boolean reserve(long bytes);
 
     /**
      * Reports a frame that was discarded for its length or for lack of memory. The sender gets an

@@ -1,0 +1,57 @@
+package io.mpreg.ejb.session;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.session.Sessions;
+import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import jakarta.enterprise.context.ApplicationScoped;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets connections in while there is a node to take them. Only the opening of a session goes
+ * through this bean; what it hands out are plain objects.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+@ApplicationScoped
+public class SessionAcceptor implements SessionPort {
+
+    private volatile SocketSettings settings = SocketSettings.defaults();
+    private volatile @Nullable Sessions sessions;
+
+    /** Opens the door: the node is ready. */
+    public void open(Sessions to, SocketSettings how) {
+        settings = how;
+        sessions = to;
+    }
+
+    /** Shuts the door: the node is about to stop. Sessions that are open stay so. */
+    public void shut() {
+        sessions = null;
+    }
+
+    @Override
+    public SocketSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public FrameReceiver open(Peer peer, Channel channel) {
+        Sessions to = sessions;
+        if (to == null) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "the node is starting or stopping; try again");
+        }
+        Caller caller =
+                new Caller(
+                        "ws " + peer.address(),
+                        peer.principal(),
+                        peer.roles(),
+                        Caller.Origin.REMOTE);
+        Dialect dialect = Dialect.of(peer.subprotocol());
+        return to.open(caller, channel, dialect);
+    }
+}

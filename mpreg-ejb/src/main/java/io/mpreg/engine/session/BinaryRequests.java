@@ -1,0 +1,295 @@
+package io.mpreg.engine.session;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.engine.session.core.BreakerRule;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.queue.QueueOperations;
+import io.mpreg.engine.session.rpc.CallOperations;
+import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.engine.session.topic.PublishRun;
+import io.mpreg.engine.session.topic.TopicOperations;
+import io.mpreg.wire.bin.Assembly;
+import io.mpreg.wire.bin.BinaryException;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PartForm;
+import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out what comes to a session in compact form.
+ *
+ * <p><b>Threads.</b> As the session's frames.
+ */
+final class BinaryRequests {
+
+    /** What stands around a payload. */
+    private static final int ENVELOPE_BYTES = 64 << 10;
+
+    /** How many long messages of the greatest length may be under way at a time. */
+    private static final int MAX_ASSEMBLIES = 4;
+
+    private final SessionCore session;
+    private final SessionHandlers handlers;
+    private final JsonRequests json;
+    private final InputMemory held;
+    private @Nullable Assembly parts;
+
+    /** Made with the first frame; safe for use by any number of threads. */
+    private volatile @Nullable Texts texts;
+
+    BinaryRequests(SessionCore session, SessionHandlers handlers, JsonRequests json) {
+        this.session = session;
+        this.handlers = handlers;
+        this.json = json;
+        this.held = new InputMemory(session.host().connectionMemory());
+    }
+
+    /**
+     * Takes a frame. A message that cannot be read is refused by itself.
+     *
+     * @throws BinaryException if nobody knows where the next message begins; what came before that
+     *     is done
+     */
+    void decode(byte[] frame) {
+        BinaryReader in = new BinaryReader(frame, texts());
+        PublishRun run = null;
+        try {
+            int type;
+            while (!session.isClosed() && (type = in.next()) >= 0) {
+                boolean inRun = type == MessageType.PUBLISH && session.isIdle();
+                if (inRun && run == null) {
+                    run = new PublishRun(session);
+                } else if (!inRun && run != null) {
+                    run.end();
+                }
+                decodeOne(type, in, inRun ? run : null);
+            }
+        } finally {
+            if (run != null) {
+                run.end();
+            }
+        }
+    }
+
+    private void decodeOne(int type, BinaryReader in, @Nullable PublishRun run) {
+        try {
+            if (run != null) {
+                publish(in, run);
+            } else {
+                dispatch(type, in);
+            }
+        } catch (BinaryException e) {
+            unreadable(type, in, MpregRequestException.field("frame", e.getMessage()));
+        } catch (MpregRequestException e) {
+            unreadable(type, in, e);
+        }
+    }
+
+    private void unreadable(int type, BinaryReader in, MpregRequestException why) {
+        if (type == MessageType.PART || type == MessageType.PACKED) {
+            session.malformed(why);
+            return;
+        }
+        session.host().counts().malformed();
+        refuse(new PartForm.Head(type, in.head()), why);
+    }
+
+    private Texts texts() {
+        Texts made = texts;
+        if (made == null) {
+            made = new Texts();
+            texts = made;
+        }
+        return made;
+    }
+
+    private void publish(BinaryReader in, PublishRun run) {
+        long number = in.number();
+        boolean takesRuns = PublishForm.takesRuns(in);
+        Publication publication = session.principalHeader().stamp(PublishForm.publication(in));
+        session.wellFormed();
+        if (!session.health().breaker().isClosed()) {
+            run.end();
+            if (!passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
+                return;
+            }
+        }
+        run.add(number, publication, takesRuns);
+    }
+
+    private void dispatch(int type, BinaryReader in) {
+        switch (type) {
+            case MessageType.JSON -> json.decode(in.rest());
+            case MessageType.PUBLISH -> {
+                long number = in.number();
+                Publication publication = PublishForm.publication(in);
+                if (passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
+                    TopicOperations.publish(session, number, publication);
+                }
+                session.wellFormed();
+            }
+            case MessageType.SEND -> {
+                long number = in.number();
+                QueueForm.Addressed addressed = QueueForm.addressed(in);
+                if (passesBreaker(number, "queue.send", BreakerRule.IF_ALLOWED)) {
+                    QueueOperations.send(session, number, addressed);
+                }
+                session.wellFormed();
+            }
+            case MessageType.ACK -> {
+                long number = in.number();
+                String delivery = in.text();
+                if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
+                    handlers.consumers().ack(number, delivery);
+                }
+                session.wellFormed();
+            }
+            case MessageType.ACKS -> {
+                long number = in.number();
+                List<String> deliveries = QueueForm.acknowledged(in);
+                if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
+                    handlers.consumers().ack(number, deliveries);
+                }
+                session.wellFormed();
+            }
+            case MessageType.CALL -> {
+                call(in.number(), CallForm.call(in));
+                session.wellFormed();
+            }
+            case MessageType.RETURN -> {
+                returned(InvokeForm.returned(in));
+                session.wellFormed();
+            }
+            case MessageType.PACKED -> {
+                packed(in);
+                session.wellFormed();
+            }
+            case MessageType.PART -> {
+                part(PartForm.part(in));
+                session.wellFormed();
+            }
+            default -> session.host().counts().malformed();
+        }
+    }
+
+    private boolean passesBreaker(long number, String op, BreakerRule rule) {
+        return !session.admission().refuseIfBreakerOpen(number, op, rule);
+    }
+
+    /** Refuses what a frame asked of which there is only the beginning. */
+    void skipped(byte[] beginning, MpregException why) {
+        try {
+            byte[] first = Arrays.copyOfRange(beginning, 1, Math.max(1, beginning.length));
+            refuse(PartForm.head(first), why);
+        } catch (BinaryException e) {
+            session.sendError(why, "");
+        }
+    }
+
+    /** Gives back the memory of messages that are not whole. */
+    void close() {
+        held.close();
+    }
+
+    /* The last part of a message brings it. */
+    private void part(PartForm.Part part) {
+        if (part.first()
+                && part.total() <= maxMessageBytes()
+                && !held.reserve(parts().announced() + part.total())) {
+            refuse(PartForm.head(part.bytes()), session.host().memory().refusal("the message"));
+            return;
+        }
+        byte[] whole;
+        try {
+            whole = parts().take(part);
+            held.reserve(parts().announced());
+        } catch (MpregException e) {
+            held.reserve(parts().announced());
+            refuse(PartForm.head(part.bytes()), e);
+            return;
+        }
+        if (whole != null) {
+            decode(whole);
+        }
+    }
+
+    private Assembly parts() {
+        Assembly known = parts;
+        if (known == null) {
+            known = new Assembly(maxMessageBytes(), MAX_ASSEMBLIES * maxMessageBytes());
+            parts = known;
+        }
+        return known;
+    }
+
+    private long maxMessageBytes() {
+        SessionSettings settings = session.host().settings();
+        return Math.max(settings.maxFrame(), settings.maxPayload() + (long) ENVELOPE_BYTES);
+    }
+
+    private void packed(BinaryReader in) {
+        PackForm.Packed message = PackForm.read(in);
+        byte[] whole;
+        try {
+            whole = PackForm.unpack(message, maxMessageBytes());
+        } catch (MpregException e) {
+            refuse(PackForm.head(message), e);
+            return;
+        }
+        decode(whole);
+    }
+
+    /* Who waits for a reply to the message gets one. */
+    private void refuse(PartForm.Head head, MpregException failure) {
+        switch (head.type()) {
+            case MessageType.PUBLISH -> refuse(head.number(), "publish", failure);
+            case MessageType.SEND -> refuse(head.number(), "queue.send", failure);
+            case MessageType.ACK, MessageType.ACKS -> refuse(head.number(), "queue.ack", failure);
+            case MessageType.CALL -> refuse(head.number(), "rpc.call", failure);
+            case MessageType.RETURN -> {
+                returned(
+                        new InvokeForm.Returned(
+                                head.number(), null, String.valueOf(failure.getMessage()), ""));
+                session.sendError(failure, "rpc.return");
+            }
+            default -> session.sendError(failure, "");
+        }
+    }
+
+    private void refuse(long number, String op, MpregException failure) {
+        session.refuse(number, op, session.host().platform().clock().nanos(), failure);
+    }
+
+    private void call(long number, CallForm.Call call) {
+        PendingReply answer =
+                PendingReply.compact(
+                        session, number, "rpc.call", session.host().platform().clock().nanos());
+        if (session.admission().admit(answer, BreakerRule.IF_ALLOWED)) {
+            session.runInOrder(
+                    () ->
+                            session.execute(
+                                    answer,
+                                    () ->
+                                            CallOperations.call(
+                                                    session.client().rpc(), number, call, answer)),
+                    answer::fail);
+        }
+    }
+
+    private void returned(InvokeForm.Returned returned) {
+        session.runInOrder(
+                () -> handlers.providers().returned(returned),
+                refusal -> session.host().counts().malformed());
+    }
+}

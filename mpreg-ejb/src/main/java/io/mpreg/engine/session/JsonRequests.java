@@ -1,0 +1,156 @@
+package io.mpreg.engine.session;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.JsonPieces;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out what comes to a session as objects of JSON.
+ *
+ * <p><b>Threads.</b> As the session's frames.
+ */
+final class JsonRequests {
+
+    /** Fields that are passed on as the bytes they came as. */
+    private static final Set<String> RAW =
+            Set.of("payload", "value", "expected", "member", "commands");
+
+    /** Where the ids of a frame are looked for that is left out. */
+    private static final int PREFIX_BYTES = 4 << 10;
+
+    private final SessionCore session;
+    private final SessionHandlers handlers;
+    private final OperationTable operations;
+
+    JsonRequests(SessionCore session, SessionHandlers handlers, OperationTable operations) {
+        this.session = session;
+        this.handlers = handlers;
+        this.operations = operations;
+    }
+
+    /** Takes an object, or an array of them. */
+    void decode(byte[] utf8) {
+        Object tree;
+        try {
+            tree = Json.parse(utf8, RAW);
+        } catch (JsonException e) {
+            boolean any = false;
+            for (byte[] piece : JsonPieces.of(utf8)) {
+                any |= !session.isClosed() && decodeAlone(piece);
+            }
+            session.countFrame(any);
+            return;
+        }
+        if (tree instanceof List<?> batch) {
+            boolean any = batch.isEmpty();
+            for (int i = 0; i < batch.size() && !session.isClosed(); i++) {
+                any |= dispatch(batch.get(i));
+            }
+            session.countFrame(any);
+        } else {
+            session.countFrame(dispatch(tree));
+        }
+    }
+
+    /** Refuses what a frame asked of which there is only the beginning. */
+    void skipped(byte[] beginning, MpregException why) {
+        int start = Math.min(beginning.length, PREFIX_BYTES);
+        boolean any = false;
+        for (byte[] piece : JsonPieces.of(Arrays.copyOf(beginning, start))) {
+            Optional<String> id =
+                    JsonPieces.text(piece, "id")
+                            .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
+            if (id.isPresent()) {
+                any = true;
+                session.sendError(why, id.get(), JsonPieces.text(piece, "op").orElse(""));
+            }
+        }
+        if (!any) {
+            session.sendError(why, "");
+        }
+    }
+
+    /* One of those among which one cannot be read; whether it was a request. */
+    private boolean decodeAlone(byte[] utf8) {
+        try {
+            return dispatch(Json.parse(utf8, RAW));
+        } catch (JsonException e) {
+            MpregRequestException failure =
+                    MpregRequestException.field(
+                            e.place().isEmpty() ? "frame" : e.place(), e.reason());
+            Optional<String> id =
+                    JsonPieces.text(utf8, "id")
+                            .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
+            String op = JsonPieces.text(utf8, "op").orElse("");
+            session.sendError(failure, id.orElse(null), RequestFields.shortened(op));
+            return id.isPresent() && !op.isEmpty();
+        }
+    }
+
+    /* Whether it was a request. */
+    private boolean dispatch(@Nullable Object tree) {
+        if (!(tree instanceof Map<?, ?> object)) {
+            session.sendError(
+                    MpregRequestException.field("frame", "it must be an object, or an array of"),
+                    null,
+                    "");
+            return false;
+        }
+        RequestFields fields = new RequestFields("", object);
+        String op;
+        String requestId;
+        try {
+            op = fields.text("op");
+        } catch (MpregRequestException e) {
+            Object id = object.get("id");
+            session.sendError(
+                    e,
+                    id instanceof String text && text.length() <= RequestFields.MAX_ID_LENGTH
+                            ? text
+                            : null,
+                    "");
+            return false;
+        }
+        try {
+            requestId = fields.text("id");
+        } catch (MpregRequestException e) {
+            session.sendError(e, null, op);
+            return true;
+        }
+        request(op, requestId, fields);
+        return true;
+    }
+
+    private void request(String op, String requestId, RequestFields fields) {
+        PendingReply answer =
+                new PendingReply(session, requestId, op, session.host().platform().clock().nanos());
+        OperationTable.Entry entry = operations.find(op);
+        if (entry == null) {
+            answer.fail(fields.invalid("op", "'" + RequestFields.shortened(op) + "' is unknown"));
+            return;
+        }
+        if (!session.admission().admit(answer, entry.rule())) {
+            return;
+        }
+        if (entry.mayBlock()) {
+            session.runOnWorker(() -> run(entry, fields, answer), answer::fail);
+        } else {
+            session.runInOrder(() -> run(entry, fields, answer), answer::fail);
+        }
+    }
+
+    private void run(OperationTable.Entry entry, RequestFields fields, PendingReply answer) {
+        session.execute(answer, () -> entry.operation().run(handlers, fields, answer));
+    }
+}

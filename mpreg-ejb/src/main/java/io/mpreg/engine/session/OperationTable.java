@@ -1,0 +1,119 @@
+package io.mpreg.engine.session;
+
+import io.mpreg.engine.session.admin.BreakerOperations;
+import io.mpreg.engine.session.admin.ClusterOperations;
+import io.mpreg.engine.session.admin.MonitorOperations;
+import io.mpreg.engine.session.admin.RouteOperations;
+import io.mpreg.engine.session.cache.CacheOperations;
+import io.mpreg.engine.session.core.BreakerRule;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.ProtocolOperation;
+import io.mpreg.engine.session.queue.ConsumerOperations;
+import io.mpreg.engine.session.queue.QueueOperations;
+import io.mpreg.engine.session.rpc.CallOperations;
+import io.mpreg.engine.session.rpc.ProviderOperations;
+import io.mpreg.engine.session.topic.TopicOperations;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of the protocol by name.
+ *
+ * <p><b>Threads.</b> Immutable once it is built.
+ */
+final class OperationTable {
+
+    private static final Set<String> FINISHING =
+            Set.of(
+                    "credit",
+                    "unsubscribe",
+                    "queue.ack",
+                    "queue.nack",
+                    "queue.extend",
+                    "queue.cancel",
+                    "rpc.cancel",
+                    "rpc.progress",
+                    "rpc.return",
+                    "rpc.unregister");
+
+    private static BreakerRule rule(String op) {
+        if (op.equals("hello") || op.equals("ping") || op.startsWith("transport.")) {
+            return BreakerRule.ALWAYS;
+        }
+        return op.startsWith("monitor.") || FINISHING.contains(op)
+                ? BreakerRule.UNLESS_FORCED
+                : BreakerRule.IF_ALLOWED;
+    }
+
+    private final Map<String, Entry> entries = new HashMap<>();
+
+    /** All there are. */
+    static OperationTable all() {
+        OperationTable all = new OperationTable();
+        SessionOperations.operations(all.on(Function.identity()));
+        TopicOperations.operations(all.on(SessionHandlers::topics));
+        QueueOperations.operations(all.on(SessionHandlers::session));
+        ConsumerOperations.operations(all.on(SessionHandlers::consumers));
+        CallOperations.operations(all.on(handlers -> handlers.session().client().rpc()));
+        ProviderOperations.operations(all.on(SessionHandlers::providers));
+        CacheOperations.operations(all.on(SessionHandlers::cache));
+        RouteOperations.operations(all.on(SessionHandlers::session));
+        MonitorOperations.operations(all.on(SessionHandlers::session));
+        ClusterOperations.operations(all.on(SessionHandlers::session));
+        BreakerOperations.operations(all.on(SessionHandlers::session));
+        return all;
+    }
+
+    /**
+     * An operation.
+     *
+     * @param mayBlock whether it may wait for something, or takes long
+     * @param rule what it needs while the breaker is open
+     */
+    record Entry(
+            ProtocolOperation<SessionHandlers> operation, boolean mayBlock, BreakerRule rule) {}
+
+    @Nullable Entry find(String op) {
+        return entries.get(op);
+    }
+
+    private <H> Group<H> on(Function<SessionHandlers, H> handler) {
+        return new Group<>(handler);
+    }
+
+    Set<String> names() {
+        return entries.keySet();
+    }
+
+    /** The operations of one handler. */
+    private final class Group<H> implements OperationRegistry<H> {
+        private final Function<SessionHandlers, H> handler;
+
+        Group(Function<SessionHandlers, H> handler) {
+            this.handler = handler;
+        }
+
+        @Override
+        public Group<H> nonBlocking(String op, ProtocolOperation<H> operation) {
+            return add(op, operation, false);
+        }
+
+        @Override
+        public Group<H> blocking(String op, ProtocolOperation<H> operation) {
+            return add(op, operation, true);
+        }
+
+        private Group<H> add(String op, ProtocolOperation<H> operation, boolean mayBlock) {
+            ProtocolOperation<SessionHandlers> bound =
+                    (handlers, fields, answer) ->
+                            operation.run(handler.apply(handlers), fields, answer);
+            if (entries.put(op, new Entry(bound, mayBlock, rule(op))) != null) {
+                throw new IllegalStateException("operation '" + op + "' is registered twice");
+            }
+            return this;
+        }
+    }
+}

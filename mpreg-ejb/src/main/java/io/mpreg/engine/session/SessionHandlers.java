@@ -1,0 +1,101 @@
+package io.mpreg.engine.session;
+
+import io.mpreg.engine.session.cache.CacheOperations;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.queue.ConsumerOperations;
+import io.mpreg.engine.session.rpc.ProviderOperations;
+import io.mpreg.engine.session.topic.TopicOperations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a session, each made when it is first needed: an idle session has none.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class SessionHandlers {
+
+    private final SessionCore session;
+    private volatile @Nullable TopicOperations topics;
+    private volatile @Nullable ConsumerOperations consumers;
+    private volatile @Nullable ProviderOperations providers;
+    private volatile @Nullable CacheOperations cache;
+
+    SessionHandlers(SessionCore session) {
+        this.session = session;
+    }
+
+    SessionCore session() {
+        return session;
+    }
+
+    TopicOperations topics() {
+        TopicOperations known = topics;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (topics == null) {
+                topics = new TopicOperations(session);
+            }
+            return topics;
+        }
+    }
+
+    ConsumerOperations consumers() {
+        ConsumerOperations known = consumers;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (consumers == null) {
+                consumers = new ConsumerOperations(session);
+            }
+            return consumers;
+        }
+    }
+
+    ProviderOperations providers() {
+        ProviderOperations known = providers;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (providers == null) {
+                providers = new ProviderOperations(session);
+            }
+            return providers;
+        }
+    }
+
+    CacheOperations cache() {
+        CacheOperations known = cache;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (cache == null) {
+                cache = new CacheOperations(session);
+                if (session.isClosed()) {
+                    cache.close();
+                }
+            }
+            return cache;
+        }
+    }
+
+    /** Ends everything that was registered through the session. */
+    synchronized void close() {
+        if (topics != null) {
+            topics.close();
+        }
+        if (consumers != null) {
+            consumers.close();
+        }
+        if (providers != null) {
+            providers.close();
+        }
+        if (cache != null) {
+            cache.close();
+        }
+    }
+}

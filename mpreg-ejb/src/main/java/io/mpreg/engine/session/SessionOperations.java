@@ -1,0 +1,84 @@
+package io.mpreg.engine.session;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.wire.bin.Feature;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Greetings, and signs of life. */
+final class SessionOperations {
+
+    private SessionOperations() {}
+
+    static void operations(OperationRegistry<SessionHandlers> registry) {
+        registry.nonBlocking("hello", SessionOperations::hello)
+                .nonBlocking("ping", (handlers, fields, answer) -> answer.ok())
+                .nonBlocking("credit", SessionOperations::credit);
+    }
+
+    private static void hello(SessionHandlers handlers, RequestFields fields, PendingReply answer) {
+        SessionCore session = handlers.session();
+        fields.optionalText("client").ifPresent(session::rename);
+        if (session.isBinary()) {
+            session.features(
+                    Set.copyOf(fields.texts("features")), fields.integer("packFrom", 0, 0));
+        }
+        List<@Nullable Object> reply = new ArrayList<>(Arrays.asList(greeting(session)));
+        if (session.isBinary()) {
+            reply.add("features");
+            reply.add(Feature.ALL);
+        }
+        answer.ok(reply.toArray());
+    }
+
+    private static Object[] greeting(SessionCore session) {
+        NodeInfo node = session.host().node();
+        SessionSettings settings = session.host().settings();
+        return new Object[] {
+            "node",
+            node.node(),
+            "cluster",
+            node.cluster(),
+            "session",
+            session.id(),
+            "user",
+            session.caller().principal(),
+            "roles",
+            session.caller().roles().stream().sorted().toList(),
+            "version",
+            node.version(),
+            "limits",
+            WireValues.object(
+                    "payloadBytes", settings.maxPayload(),
+                    "frameBytes", settings.maxFrame(),
+                    "patternsPerSubscription", settings.maxPatterns(),
+                    "openRequests", settings.openRequests()),
+            "heartbeatMs",
+            settings.heartbeat().toMillis()
+        };
+    }
+
+    private static void credit(
+            SessionHandlers handlers, RequestFields fields, PendingReply answer) {
+        boolean subscription = fields.has("subscription");
+        if (subscription == fields.has("consumer")) {
+            throw fields.invalid("subscription", "either it or a consumer must be named");
+        }
+        int n = fields.integer("n", 1);
+        if (subscription) {
+            handlers.topics().credit(fields.text("subscription"), n);
+        } else {
+            handlers.consumers().credit(fields.text("consumer"), n);
+        }
+        answer.ok();
+    }
+}

@@ -1,0 +1,154 @@
+package io.mpreg.engine.session.admin;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Priority;
+import io.mpreg.api.route.Explanation;
+import io.mpreg.api.route.RouteKind;
+import io.mpreg.api.route.RoutePolicy;
+import io.mpreg.api.route.RoutePolicyInfo;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Router;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Explanations, counts and policies of the router. */
+public final class RouteOperations {
+
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private RouteOperations() {}
+
+    public static void operations(OperationRegistry<SessionCore> registry) {
+        registry.blocking("route.explain", RouteOperations::explain)
+                .blocking(
+                        "route.stats",
+                        (session, fields, answer) ->
+                                answer.ok(
+                                        "stats", new TreeMap<>(session.client().routeStatistics())))
+                .blocking(
+                        "route.policy.put",
+                        (s, f, a) -> a.ok("created", s.client().routing().put(policy(f))))
+                .blocking(
+                        "route.policy.remove",
+                        (s, f, a) -> a.ok("removed", s.client().routing().remove(f.text("policy"))))
+                .blocking(
+                        "route.policies",
+                        (s, f, a) ->
+                                a.ok(
+                                        "policies",
+                                        s.client().routing().policies().stream()
+                                                .map(RouteOperations::describe)
+                                                .toList()));
+    }
+
+    private static void explain(SessionCore session, RequestFields fields, PendingReply answer) {
+        Optional<MessageKind> kind = fields.choice("kind", MessageKind.class);
+        Guarantee guarantee = fields.choice("guarantee", Guarantee.class, Router.assumed(kind));
+        Explanation told = session.client().explain(fields.text("topic"), kind, guarantee);
+        answer.ok(
+                "topic",
+                told.topic(),
+                "receivers",
+                told.receivers().stream().map(RouteOperations::receiver).toList(),
+                "excluded",
+                told.excluded().stream().map(RouteOperations::exclusion).toList(),
+                "path",
+                told.path(),
+                "estimatedLatencyMs",
+                Math.round(told.estimatedLatencyMs()),
+                "policy",
+                told.policy());
+    }
+
+    private static Map<String, Object> receiver(Explanation.Receiver receiver) {
+        return WireValues.object(
+                "system", receiver.system(),
+                "id", receiver.id(),
+                "node", receiver.node(),
+                "cluster", receiver.cluster(),
+                "pattern", receiver.pattern(),
+                "why", receiver.why());
+    }
+
+    private static Map<String, Object> exclusion(Explanation.Exclusion exclusion) {
+        return WireValues.object(
+                "system", exclusion.system(),
+                "id", exclusion.id(),
+                "node", exclusion.node(),
+                "cluster", exclusion.cluster(),
+                "pattern", exclusion.pattern(),
+                "reason", exclusion.reason());
+    }
+
+    private static RoutePolicy policy(RequestFields fields) {
+        String pattern = fields.text("pattern");
+        fields.validate("pattern", () -> TopicPattern.of(pattern));
+        return new RoutePolicy(
+                fields.text("policy"),
+                pattern,
+                choices(fields, "kinds", RouteKind.class),
+                choices(fields, "priorities", Priority.class),
+                fields.flag("preferLocal", false),
+                fields.has("maxHops")
+                        ? OptionalInt.of(fields.integer("maxHops", 0))
+                        : OptionalInt.empty(),
+                number(fields, "maxLatencyMs").stream()
+                        .mapToObj(ms -> Duration.ofNanos(Math.round(ms * NANOS_PER_MILLI)))
+                        .findFirst(),
+                number(fields, "maxCost"),
+                number(fields, "minReliability"),
+                fields.integer("order", 0, Integer.MIN_VALUE));
+    }
+
+    private static OptionalDouble number(RequestFields fields, String name) {
+        return fields.has(name) ? OptionalDouble.of(fields.decimal(name)) : OptionalDouble.empty();
+    }
+
+    private static <E extends Enum<E>> Set<E> choices(
+            RequestFields fields, String name, Class<E> type) {
+        Set<E> all = new LinkedHashSet<>();
+        List<String> texts = fields.texts(name);
+        for (int i = 0; i < texts.size(); i++) {
+            RequestFields one =
+                    new RequestFields(fields.place(), Map.of(name + "[" + i + "]", texts.get(i)));
+            one.choice(name + "[" + i + "]", type).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    private static Map<String, Object> describe(RoutePolicyInfo info) {
+        RoutePolicy policy = info.policy();
+        return WireValues.object(
+                "policy", policy.name(),
+                "pattern", policy.pattern(),
+                "kinds", policy.kinds().stream().sorted().toList(),
+                "priorities", policy.priorities().stream().sorted().toList(),
+                "preferLocal", policy.preferLocal(),
+                "maxHops", policy.maxHops().isPresent() ? policy.maxHops().getAsInt() : null,
+                "maxLatencyMs",
+                        policy.maxLatency().map(ms -> ms.toNanos() / NANOS_PER_MILLI).orElse(null),
+                "maxCost", orNull(policy.maxCost()),
+                "minReliability", orNull(policy.minReliability()),
+                "order", policy.order(),
+                "source", info.source(),
+                "applied", info.applied());
+    }
+
+    private static @Nullable Double orNull(OptionalDouble number) {
+        return number.isPresent() ? number.getAsDouble() : null;
+    }
+}

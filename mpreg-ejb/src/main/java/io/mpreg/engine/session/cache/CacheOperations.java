@@ -1,0 +1,428 @@
+package io.mpreg.engine.session.cache;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.cache.AtomicOperation;
+import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheDifference;
+import io.mpreg.api.cache.CacheEntry;
+import io.mpreg.api.cache.CacheLookup;
+import io.mpreg.api.cache.CacheReservation;
+import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.cache.EntryMetadata;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cache.PutReceipt;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.cache.ScanPage;
+import io.mpreg.api.cache.StructureResult;
+import io.mpreg.api.cache.StructureType;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.ProtocolOperation;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.WireValues;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Cache regions. Each operation runs inside the correlation id of its request. */
+public final class CacheOperations {
+
+    private static final int SCAN = 1000;
+
+    /** The most bytes of values in the reply to an atomic operation that does not ask for them. */
+    private static final int MAX_UNREQUESTED_BYTES = 16 << 10;
+
+    private static final Set<String> ENVELOPE =
+            Set.of("op", "id", "region", "key", "type", "operation", "correlationId");
+
+    private final SessionCore session;
+    private final SessionReservations reservations;
+
+    public CacheOperations(SessionCore session) {
+        this.session = session;
+        this.reservations = new SessionReservations(session.host());
+    }
+
+    /** Releases the session's reservations. */
+    public void close() {
+        reservations.close();
+    }
+
+    public static void operations(OperationRegistry<CacheOperations> registry) {
+        registry.nonBlocking("cache.region", in(CacheOperations::region))
+                .nonBlocking("cache.put", in(CacheOperations::put))
+                .nonBlocking("cache.get", in(CacheOperations::get))
+                .nonBlocking("cache.remove", in(CacheOperations::remove))
+                .nonBlocking("cache.invalidate", in(CacheOperations::invalidate))
+                .nonBlocking("cache.atomic", in(CacheOperations::atomic))
+                .nonBlocking("cache.structure", in(CacheOperations::structure))
+                .nonBlocking("cache.release", CacheOperations::release)
+                .blocking("cache.scan", in(CacheOperations::scan))
+                .blocking("cache.region.remove", in(CacheOperations::removeRegion))
+                .blocking("cache.clear", in(CacheOperations::clear))
+                .blocking("cache.warm", in(CacheOperations::warm))
+                .blocking("cache.check", in(CacheOperations::check))
+                .blocking("cache.stats", in(CacheOperations::stats));
+    }
+
+    /** An operation on a region. */
+    @FunctionalInterface
+    private interface RegionOperation {
+        void run(Target place, RequestFields fields, PendingReply answer);
+    }
+
+    private static ProtocolOperation<CacheOperations> in(RegionOperation operation) {
+        return (handler, fields, answer) -> {
+            Target place = Target.of(handler.session, handler.reservations, fields);
+            Object before = Correlation.enter(place.correlation());
+            try {
+                operation.run(place, fields, answer);
+            } finally {
+                Correlation.leave(before);
+            }
+        };
+    }
+
+    /** A request's region, and what ties it to others. */
+    private record Target(
+            SessionCore session,
+            SessionReservations reservations,
+            CacheClient cache,
+            String correlation) {
+
+        static Target of(
+                SessionCore session, SessionReservations reservations, RequestFields fields) {
+            String correlation =
+                    fields.correlationId()
+                            .orElseGet(() -> session.host().ulids().next().toString());
+            return new Target(
+                    session,
+                    reservations,
+                    session.client().cache(fields.text("region"), Optional.of(correlation)),
+                    correlation);
+        }
+    }
+
+    private static void region(Target place, RequestFields fields, PendingReply answer) {
+        RegionSpec spec =
+                new RegionSpec(
+                        fields.choice("mode", RegionSpec.Mode.class, RegionSpec.Mode.INVALIDATION),
+                        fields.choice(
+                                "policy", RegionSpec.Policy.class, RegionSpec.Policy.W_TINY_LFU),
+                        positive(fields, "maxEntries"),
+                        positive(fields, "maxBytes"),
+                        fields.millis("ttlMs"),
+                        fields.millis("maxIdleMs"),
+                        fields.choice(
+                                "conflict",
+                                RegionSpec.Conflict.class,
+                                RegionSpec.Conflict.VECTOR_CLOCK),
+                        fields.millis("refreshAfterMs"));
+        answer.ok("created", place.cache().configure(spec), "correlationId", place.correlation());
+    }
+
+    private static OptionalLong positive(RequestFields fields, String name) {
+        if (!fields.has(name)) {
+            return OptionalLong.empty();
+        }
+        long value = fields.number(name);
+        if (value < 1) {
+            throw fields.invalid(name, "it must be at least 1, is " + value);
+        }
+        return OptionalLong.of(value);
+    }
+
+    private static PutOptions options(RequestFields fields) {
+        return new PutOptions(
+                fields.millis("ttlMs"),
+                Set.copyOf(fields.texts("tags")),
+                Set.copyOf(fields.texts("dependsOn")),
+                fields.millis("costMs", Duration.ZERO),
+                fields.flag("ifAbsent", false),
+                fields.has("weight")
+                        ? OptionalInt.of(fields.integer("weight", 0))
+                        : OptionalInt.empty(),
+                fields.has("quality") ? fields.decimal("quality") : 0);
+    }
+
+    private static void put(Target place, RequestFields fields, PendingReply answer) {
+        PutOptions options = options(fields);
+        String key = fields.text("key");
+        Payload value = fields.payload("value");
+        Optional<String> reservation = fields.optionalText("reservation");
+        PutReceipt receipt =
+                reservation.isPresent()
+                        ? keep(place, reservation.get(), key, value, options)
+                        : place.cache().put(key, value, options);
+        answer.ok(
+                "stored", receipt.stored(),
+                "version", receipt.version(),
+                "correlationId", place.correlation());
+    }
+
+    private static PutReceipt keep(
+            Target place, String id, String key, Payload value, PutOptions options) {
+        CacheReservation reserved = place.reservations().take(id, place.cache().region(), key);
+        boolean kept = reserved != null && reserved.keep(value, options);
+        return new PutReceipt(
+                kept, place.cache().entry(key).map(entry -> entry.metadata().version()).orElse(0L));
+    }
+
+    private void release(RequestFields fields, PendingReply answer) {
+        CacheReservation reserved =
+                reservations.take(
+                        fields.text("reservation"), fields.text("region"), fields.text("key"));
+        if (reserved != null) {
+            reserved.close();
+        }
+        answer.ok("released", reserved != null);
+    }
+
+    private static void get(Target place, RequestFields fields, PendingReply answer) {
+        String key = fields.text("key");
+        boolean metadata = fields.flag("metadata", false);
+        List<@Nullable Object> reservation = List.of();
+        Optional<Value> value;
+        if (fields.flag("reserve", false)) {
+            PutOptions options = options(fields);
+            CacheLookup found = place.cache().getOrReserve(key, options);
+            value = found.value();
+            if (found.reservation().isPresent()) {
+                CacheReservation reserved = found.reservation().get();
+                reservation =
+                        List.of(
+                                "reservation",
+                                place.reservations()
+                                        .add(place.cache().region(), key, options, reserved),
+                                "generation",
+                                reserved.generation());
+            }
+        } else {
+            for (String name : List.of("tags", "dependsOn")) {
+                if (fields.has(name)) {
+                    throw fields.invalid(name, "it needs reserve: true");
+                }
+            }
+            value = place.cache().get(key);
+        }
+        Optional<CacheEntry> entry =
+                metadata && value.isPresent() ? place.cache().entry(key) : Optional.empty();
+        List<@Nullable Object> reply = new ArrayList<>(10);
+        Collections.addAll(reply, "found", value.isPresent());
+        if (value.isPresent()) {
+            Collections.addAll(reply, "value", entry.map(CacheEntry::value).orElse(value.get()));
+        }
+        if (entry.isPresent()) {
+            Collections.addAll(
+                    reply, "metadata", metadata(place.session(), entry.get().metadata()));
+        }
+        reply.addAll(reservation);
+        Collections.addAll(reply, "correlationId", place.correlation());
+        answer.ok(reply.toArray());
+    }
+
+    private static Map<String, Object> metadata(SessionCore session, EntryMetadata metadata) {
+        return WireValues.object(
+                "version", metadata.version(),
+                "createdAt", session.host().timestamps().text(metadata.createdAt()),
+                "hits", metadata.hits(),
+                "ttlLeftMs", metadata.timeLeft().map(WireValues::millis).orElse(null),
+                "tags", new TreeSet<>(metadata.tags()),
+                "costMs", WireValues.millis(metadata.cost()));
+    }
+
+    private static void remove(Target place, RequestFields fields, PendingReply answer) {
+        answer.ok(
+                "removed",
+                place.cache().remove(fields.text("key")),
+                "correlationId",
+                place.correlation());
+    }
+
+    private static void invalidate(Target place, RequestFields fields, PendingReply answer) {
+        List<String> given =
+                List.of("key", "pattern", "tag", "dependency").stream()
+                        .filter(fields::has)
+                        .toList();
+        if (given.size() != 1) {
+            throw fields.invalid(
+                    "key", "one of key, pattern, tag, dependency is needed, not " + given);
+        }
+        CacheClient cache = place.cache();
+        String what = fields.text(given.get(0));
+        int count =
+                switch (given.get(0)) {
+                    case "key" -> cache.invalidate(what);
+                    case "pattern" -> cache.invalidatePattern(what);
+                    case "tag" -> cache.invalidateTag(what);
+                    default -> cache.invalidateDependency(what);
+                };
+        answer.ok("invalidated", count, "correlationId", place.correlation());
+    }
+
+    private static void atomic(Target place, RequestFields fields, PendingReply answer) {
+        AtomicOperation operation =
+                fields.choice("operation", AtomicOperation.class)
+                        .orElseThrow(() -> fields.invalid("operation", "it is missing"));
+        AtomicResult result =
+                place.cache()
+                        .atomic(
+                                fields.text("key"),
+                                operation,
+                                fields.has("expected") ? fields.payload("expected") : null,
+                                fields.has("value") ? fields.payload("value") : null);
+        List<@Nullable Object> reply = new ArrayList<>(12);
+        Collections.addAll(reply, "success", result.success());
+        Optional<Returned> asked = fields.choice("return", Returned.class);
+        Returned wanted = asked.orElse(Returned.BOTH);
+        if (asked.isEmpty()
+                && sizeOf(result.oldValue()) + sizeOf(result.newValue()) > MAX_UNREQUESTED_BYTES) {
+            Collections.addAll(reply, "truncated", true);
+        } else {
+            if (wanted == Returned.OLD || wanted == Returned.BOTH) {
+                Collections.addAll(reply, "oldValue", result.oldValue());
+            }
+            if (wanted == Returned.NEW || wanted == Returned.BOTH) {
+                Collections.addAll(reply, "newValue", result.newValue());
+            }
+        }
+        Collections.addAll(reply, "correlationId", place.correlation());
+        if (!result.reason().isEmpty()) {
+            Collections.addAll(reply, "reason", result.reason());
+        }
+        answer.ok(reply.toArray());
+    }
+
+    private static long sizeOf(Value value) {
+        return value.payload().size();
+    }
+
+    /** Which values the reply to an atomic operation has. */
+    private enum Returned {
+        NONE,
+        OLD,
+        NEW,
+        BOTH
+    }
+
+    private static void structure(Target place, RequestFields fields, PendingReply answer) {
+        StructureType type =
+                fields.choice("type", StructureType.class)
+                        .orElseThrow(() -> fields.invalid("type", "it is missing"));
+        Map<String, Object> arguments = new LinkedHashMap<>();
+        for (Object name : fields.values().keySet()) {
+            if (name instanceof String text && !ENVELOPE.contains(text)) {
+                arguments.put(text, argument(fields, text));
+            }
+        }
+        StructureResult result =
+                place.cache()
+                        .structure(fields.text("key"), type, fields.text("operation"), arguments);
+        answer.ok(
+                "result", result.result(),
+                "size", result.size(),
+                "correlationId", place.correlation());
+    }
+
+    /* Values are kept as text, all else is a tree; the codec of the client takes both. */
+    private static Object argument(RequestFields fields, String name) {
+        return switch (name) {
+            case "value", "member", "expected", "payload", "commands" -> fields.payload(name);
+            default -> WireValues.payload(fields.values().get(name));
+        };
+    }
+
+    private static void scan(Target place, RequestFields fields, PendingReply answer) {
+        ScanPage page =
+                place.cache()
+                        .scan(
+                                fields.text("pattern", "#"),
+                                fields.integer("limit", SCAN, 1),
+                                fields.optionalText("cursor"));
+        if (page.cursor().isPresent()) {
+            answer.ok(
+                    "keys", page.keys(),
+                    "cursor", page.cursor().get(),
+                    "correlationId", place.correlation());
+        } else {
+            answer.ok("keys", page.keys(), "correlationId", place.correlation());
+        }
+    }
+
+    private static void warm(Target place, RequestFields fields, PendingReply answer) {
+        answer.okWhenDone(
+                place.cache().warmFromPeers(),
+                end ->
+                        new Object[] {
+                            "peer", end.peer().orElse(null),
+                            "fetched", end.fetched(),
+                            "entries", end.entries(),
+                            "correlationId", place.correlation()
+                        });
+    }
+
+    private static void check(Target place, RequestFields fields, PendingReply answer) {
+        answer.okWhenDone(
+                place.cache().check(fields.flag("repair", false)),
+                check ->
+                        new Object[] {
+                            "keys", check.keys(),
+                            "agrees", check.agrees(),
+                            "differences",
+                                    check.differences().stream()
+                                            .map(CacheOperations::difference)
+                                            .toList(),
+                            "more", check.more(),
+                            "repaired", check.repaired(),
+                            "nodes", new TreeMap<>(check.nodes()),
+                            "silent", new TreeSet<>(check.silent()),
+                            "correlationId", place.correlation()
+                        });
+    }
+
+    private static Map<String, Object> difference(CacheDifference difference) {
+        return WireValues.object(
+                "key", difference.key(),
+                "kind", difference.kind().name(),
+                "node", difference.node());
+    }
+
+    private static void clear(Target place, RequestFields fields, PendingReply answer) {
+        answer.ok("cleared", place.cache().clear(), "correlationId", place.correlation());
+    }
+
+    private static void removeRegion(Target place, RequestFields fields, PendingReply answer) {
+        answer.ok("removed", place.cache().removeRegion(), "correlationId", place.correlation());
+    }
+
+    private static void stats(Target place, RequestFields fields, PendingReply answer) {
+        CacheStats stats = place.cache().stats();
+        answer.ok(
+                "hits", stats.hits(),
+                "misses", stats.misses(),
+                "hitRate", stats.hitRate(),
+                "size", stats.size(),
+                "bytes", stats.bytes(),
+                "loads", stats.loads(),
+                "averageLoadMs", Math.round(stats.averageLoadMs()),
+                "evictions", stats.evictions(),
+                "expirations", stats.expirations(),
+                "invalidations", stats.invalidations(),
+                "memoryEvictions", stats.memoryEvictions(),
+                "correlationId", place.correlation());
+    }
+}

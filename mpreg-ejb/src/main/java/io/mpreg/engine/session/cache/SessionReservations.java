@@ -1,0 +1,128 @@
+package io.mpreg.engine.session.cache;
+
+import io.mpreg.api.cache.CacheReservation;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.engine.session.core.SessionHost;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The places in the cache that are reserved for values which the client computes. They end with the
+ * session, after a time, and, the oldest first, when there are too many.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class SessionReservations implements AutoCloseable {
+
+    private static final int MAX_RESERVATIONS = 1024;
+    private static final long MAX_CHARACTERS = 1 << 20;
+    private static final Duration LIFETIME = Duration.ofMinutes(10);
+
+    private final SessionHost host;
+    private final Map<String, Held> open = new LinkedHashMap<>();
+    private long characters;
+    private boolean closed;
+    private Timers.@Nullable Timer timer;
+
+    private record Held(
+            String region, String key, CacheReservation place, long characters, long since) {}
+
+    SessionReservations(SessionHost host) {
+        this.host = host;
+    }
+
+    /** Files a place, and returns the id by which the client names it. */
+    String add(String region, String key, PutOptions options, CacheReservation place) {
+        String id = host.ulids().next().toString();
+        long size = key.length();
+        for (String tag : options.tags()) {
+            size += tag.length();
+        }
+        for (String input : options.dependsOn()) {
+            size += input.length();
+        }
+        List<Held> over = new ArrayList<>();
+        synchronized (this) {
+            Held held = new Held(region, key, place, size, host.platform().clock().nanos());
+            open.put(id, held);
+            characters += size;
+            removeEldest(over);
+            if (closed) {
+                over.add(held);
+            } else if (timer == null) {
+                timer = host.platform().timers().schedule(LIFETIME, this::expire);
+            }
+        }
+        over.forEach(held -> held.place().close());
+        return id;
+    }
+
+    private void removeEldest(List<Held> over) {
+        Iterator<Held> eldest = open.values().iterator();
+        while (open.size() > MAX_RESERVATIONS || characters > MAX_CHARACTERS && open.size() > 1) {
+            Held held = eldest.next();
+            eldest.remove();
+            characters -= held.characters();
+            over.add(held);
+        }
+    }
+
+    /** Takes out the place of that id; null if it has ended or is that of another key. */
+    @Nullable CacheReservation take(String id, String region, String key) {
+        Held held;
+        synchronized (this) {
+            held = open.get(id);
+            if (held == null || !held.key().equals(key) || !held.region().equals(region)) {
+                return null;
+            }
+            open.remove(id);
+            characters -= held.characters();
+        }
+        return held.place();
+    }
+
+    private void expire() {
+        List<Held> over = new ArrayList<>();
+        synchronized (this) {
+            long now = host.platform().clock().nanos();
+            Iterator<Held> eldest = open.values().iterator();
+            long left = 0;
+            while (left == 0 && eldest.hasNext()) {
+                Held held = eldest.next();
+                left = Math.max(0, held.since() + LIFETIME.toNanos() - now);
+                if (left == 0) {
+                    eldest.remove();
+                    characters -= held.characters();
+                    over.add(held);
+                }
+            }
+            timer =
+                    left == 0
+                            ? null
+                            : host.platform()
+                                    .timers()
+                                    .schedule(Duration.ofNanos(left), this::expire);
+        }
+        over.forEach(held -> held.place().close());
+    }
+
+    @Override
+    public void close() {
+        List<Held> over;
+        synchronized (this) {
+            closed = true;
+            over = List.copyOf(open.values());
+            open.clear();
+            if (timer != null) {
+                timer.cancel();
+            }
+        }
+        over.forEach(held -> held.place().close());
+    }
+}

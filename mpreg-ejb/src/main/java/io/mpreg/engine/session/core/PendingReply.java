@@ -1,0 +1,232 @@
+package io.mpreg.engine.session.core;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.json.JsonWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request on its way to its one reply.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; the first reply counts.
+ */
+public final class PendingReply implements Outgoing {
+
+    private static final int ENVELOPE = 40;
+    private static final AtomicReferenceFieldUpdater<PendingReply, Object> REPLY =
+            AtomicReferenceFieldUpdater.newUpdater(PendingReply.class, Object.class, "reply");
+
+    private final SessionCore session;
+    private final String id;
+    private final String op;
+    private final long started;
+    private boolean affectsBreaker = true;
+    private int size;
+    private volatile @Nullable Object reply;
+    private volatile @Nullable Runnable onAbandon;
+
+    /**
+     * @param started when the request came, by the clock's nanoseconds
+     */
+    public PendingReply(SessionCore session, String id, String op, long started) {
+        this.session = session;
+        this.id = id;
+        this.op = op;
+        this.started = started;
+    }
+
+    /** That to a request which came in a compact form, under a number. */
+    public static PendingReply compact(SessionCore session, long number, String op, long started) {
+        return new PendingReply(session, Long.toString(number, Character.MAX_RADIX), op, started);
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Its end says nothing about the health of the node. */
+    void excludeFromBreaker() {
+        affectsBreaker = false;
+    }
+
+    String op() {
+        return op;
+    }
+
+    long started() {
+        return started;
+    }
+
+    /** Replies that it was done, with these fields: name, value, name, value. */
+    public void ok(@Nullable Object... fields) {
+        if (REPLY.compareAndSet(this, null, fields)) {
+            long sum = ENVELOPE + id.length();
+            for (Object field : fields) {
+                sum += SizeEstimate.of(field);
+            }
+            size = SizeEstimate.bounded(sum);
+            session.answered(this, null, affectsBreaker);
+        }
+    }
+
+    /**
+     * Replies with what became of a call that came in its compact form.
+     *
+     * @param number the request's id
+     * @param result of one command
+     */
+    public void callResult(long number, RpcResult result) {
+        CallResult called =
+                new CallResult(number, result, result.outcomes().values().iterator().next());
+        if (REPLY.compareAndSet(this, null, called)) {
+            size = called.size();
+            session.answered(this, null, affectsBreaker);
+        }
+    }
+
+    /** Replies that it failed. */
+    public void fail(Throwable failure) {
+        MpregException known = session.host().failures().toClientError(failure, op);
+        if (REPLY.compareAndSet(this, null, known)) {
+            size = size(known);
+            session.answered(this, known.code(), affectsBreaker);
+        }
+    }
+
+    /** Replies that it was not begun, which counts for nothing. */
+    void refuse(MpregException refusal) {
+        if (REPLY.compareAndSet(this, null, refusal)) {
+            size = size(refusal);
+            session.refused(this);
+        }
+    }
+
+    /** Takes an error in place of its reply, which is not in the outbox yet. */
+    void replace(MpregException with) {
+        reply = with;
+        size = size(with);
+    }
+
+    private int size(MpregException failure) {
+        return ENVELOPE
+                + id.length()
+                + String.valueOf(failure.getMessage()).length()
+                + SizeEstimate.of(failure.details());
+    }
+
+    /** Replies when the stage ends. */
+    public <T> void okWhenDone(CompletionStage<T> stage, Function<T, @Nullable Object[]> fields) {
+        stage.whenComplete(
+                (value, failure) -> {
+                    if (failure != null) {
+                        fail(failure);
+                        return;
+                    }
+                    try {
+                        ok(fields.apply(value));
+                    } catch (RuntimeException e) {
+                        fail(e);
+                    }
+                });
+    }
+
+    /** What to do when nobody waits for the reply any more. */
+    public void onAbandon(Runnable action) {
+        onAbandon = action;
+    }
+
+    /** Nobody waits any more. */
+    void abandon() {
+        Runnable action = onAbandon;
+        if (REPLY.compareAndSet(this, null, this) && action != null) {
+            action.run();
+        }
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    @Override
+    public void write(JsonWriter out) {
+        int from = out.size();
+        try {
+            writeReply(out);
+            int written = out.size() - from;
+            if (written > session.host().settings().maxReply()) {
+                out.cut(from);
+                writeError(out, id, session.replies().tooLong(op, written), op);
+            }
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            out.cut(from);
+            writeError(out, id, session.host().failures().toClientError(e, op), op);
+        }
+    }
+
+    @Override
+    public void write(BinaryWriter out) {
+        if (reply instanceof CallResult called) {
+            CallForm.result(out, called.number(), called.result(), called.outcome());
+        } else {
+            out.json(this::write);
+        }
+    }
+
+    /** The result of a compact call. */
+    private record CallResult(long number, RpcResult result, CommandOutcome outcome) {
+
+        private static final int SIZE = 80;
+
+        int size() {
+            return SIZE
+                    + (outcome.value().isPresent() ? SizeEstimate.of(outcome.value().get()) : 0)
+                    + (outcome.error().isPresent() ? outcome.error().get().message().length() : 0);
+        }
+    }
+
+    private void writeReply(JsonWriter out) {
+        Object what = reply;
+        if (what instanceof MpregException failure) {
+            writeError(out, id, failure, op);
+            return;
+        }
+        Object[] fields = (Object[]) what;
+        out.begin().field("op", "ok").field("id", id);
+        for (int i = 0; fields != null && i < fields.length; i += 2) {
+            out.field((String) fields[i], WireValues.value(fields[i + 1]));
+        }
+        out.end();
+    }
+
+    /** An error, in reply to a request or to something that was none. */
+    static void writeError(JsonWriter out, @Nullable String id, MpregException failure, String op) {
+        Map<String, Object> details = new LinkedHashMap<>(failure.details());
+        if (failure.code() == ErrorCode.BAD_REQUEST) {
+            details.putIfAbsent("field", "request");
+            details.putIfAbsent("reason", String.valueOf(failure.getMessage()));
+        }
+        if (!op.isEmpty()) {
+            details.put("op", op);
+        }
+        out.begin().field("op", "error");
+        if (id != null) {
+            out.field("id", id);
+        }
+        out.field("code", failure.code().id())
+                .field("message", failure.getMessage())
+                .field("details", details)
+                .end();
+    }
+}

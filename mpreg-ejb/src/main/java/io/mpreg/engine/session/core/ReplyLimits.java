@@ -1,0 +1,100 @@
+package io.mpreg.engine.session.core;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.memory.MemoryAccount;
+import java.util.Map;
+
+/**
+ * The way of replies to the outbox of a session. One that is too long for a frame, for the memory
+ * of the node, or for what waits already, becomes an error that says what to ask for instead; the
+ * connection goes on.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class ReplyLimits {
+
+    /** Shorter ones take their way without a question. */
+    private static final int UNCHECKED_BYTES = 64 << 10;
+
+    private static final String PAGING_ADVICE = "ask for fewer at a time with 'limit'";
+
+    private static final Map<String, String> ADVICE =
+            Map.of(
+                    "queue.browse", PAGING_ADVICE,
+                    "queue.dlq.list", PAGING_ADVICE,
+                    "latest", PAGING_ADVICE,
+                    "cache.scan", PAGING_ADVICE,
+                    "transport.breakers", PAGING_ADVICE,
+                    "rpc.call", "leave out 'intermediate', or let commands return less",
+                    "rpc.result", "let commands return less",
+                    "cache.structure", "ask for a part of the structure, such as a range",
+                    "cache.atomic", "keep long values in smaller entries");
+
+    private final SessionCore session;
+
+    ReplyLimits(SessionCore session) {
+        this.session = session;
+    }
+
+    /** Sends a reply, or an error in its place. */
+    void send(PendingReply answer) {
+        if (answer.size() <= UNCHECKED_BYTES) {
+            session.send(answer, true);
+            return;
+        }
+        MemoryAccount account = session.host().connectionMemory();
+        int size = answer.size();
+        if (size > session.host().settings().maxReply()) {
+            answer.replace(tooLong(answer.op(), size));
+        } else if (!account.reserve(size)) {
+            answer.replace(noRoom(answer.op(), size, "the memory of the node (mpreg.node.memory)"));
+        } else {
+            // The outbox books what it takes by itself.
+            try {
+                if (session.offer(answer)) {
+                    return;
+                }
+            } finally {
+                account.release(size);
+            }
+            answer.replace(
+                    noRoom(
+                            answer.op(),
+                            size,
+                            "what may wait for this connection (mpreg.transport.outbox-bytes);"
+                                    + " read the replies before it"));
+        }
+        session.host().counts().replaced();
+        session.send(answer, true);
+    }
+
+    /** The error in place of a reply of so many bytes that no frame takes. */
+    MpregException tooLong(String op, int size) {
+        int most = session.host().settings().maxReply();
+        return MpregException.of(
+                ErrorCode.PAYLOAD_TOO_LARGE,
+                "'"
+                        + op
+                        + "' was carried out, but its reply has "
+                        + size
+                        + " bytes, and the node sends at most "
+                        + most
+                        + ": "
+                        + ADVICE.getOrDefault(op, "ask for less at a time"),
+                Map.of("limit", most, "bytes", size));
+    }
+
+    /* Not MPREG-1429, which says that nothing was done: to repeat it would do it twice. */
+    private static MpregException noRoom(String op, int size, String where) {
+        return MpregException.of(
+                ErrorCode.PAYLOAD_TOO_LARGE,
+                "'"
+                        + op
+                        + "' was carried out, but its reply of "
+                        + size
+                        + " bytes does not fit into "
+                        + where,
+                Map.of("bytes", size));
+    }
+}

@@ -1,0 +1,128 @@
+package io.mpreg.engine.session.core;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.transport.Cork;
+import io.mpreg.engine.transport.CorrelationTracker;
+import io.mpreg.engine.transport.LinkHealth;
+import io.mpreg.engine.transport.TimestampFormat;
+import io.mpreg.engine.transport.TransportCounts;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What the sessions of a node have in common.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class SessionHost {
+
+    private final SessionSettings settings;
+    private final NodeInfo node;
+    private final Platform platform;
+    private final UlidSource ulids;
+    private final Monitor monitor;
+    private final MemoryBudget memory;
+    private final MemoryAccount connectionMemory;
+    private final ClientErrors failures;
+    private final Set<SessionCore> sessions = ConcurrentHashMap.newKeySet();
+    private final TransportCounts counts = new TransportCounts();
+    private final Cork cork = new Cork();
+    private final TimestampFormat timestamps = new TimestampFormat();
+    private final LinkHealth health;
+    private final CorrelationTracker<Long> tracker;
+    private final AtomicLong invocations = new AtomicLong();
+
+    public SessionHost(
+            SessionSettings settings,
+            NodeInfo node,
+            Platform platform,
+            UlidSource ulids,
+            Monitor monitor,
+            MemoryBudget memory) {
+        this.settings = settings;
+        this.node = node;
+        this.platform = platform;
+        this.ulids = ulids;
+        this.monitor = monitor;
+        this.memory = memory;
+        this.connectionMemory = memory.account("connections");
+        this.failures = new ClientErrors(ulids);
+        this.health = new LinkHealth(platform.clock(), settings.links().breaker());
+        this.tracker =
+                new CorrelationTracker<>(
+                        platform.clock(), settings.links().remembered(), settings.links().expiry());
+    }
+
+    public SessionSettings settings() {
+        return settings;
+    }
+
+    public NodeInfo node() {
+        return node;
+    }
+
+    public Platform platform() {
+        return platform;
+    }
+
+    public UlidSource ulids() {
+        return ulids;
+    }
+
+    Monitor monitor() {
+        return monitor;
+    }
+
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    /** The account of the bytes that wait for connections. */
+    public MemoryAccount connectionMemory() {
+        return connectionMemory;
+    }
+
+    ClientErrors failures() {
+        return failures;
+    }
+
+    /** The sessions that are open. */
+    public Set<SessionCore> sessions() {
+        return sessions;
+    }
+
+    public TransportCounts counts() {
+        return counts;
+    }
+
+    /** Keeps together what handling one frame makes. */
+    public Cork cork() {
+        return cork;
+    }
+
+    public TimestampFormat timestamps() {
+        return timestamps;
+    }
+
+    /** What clients were asked to do, and how that ended. */
+    public CorrelationTracker<Long> tracker() {
+        return tracker;
+    }
+
+    /** The id of another invocation of a client's function. */
+    public long nextInvocation() {
+        return invocations.incrementAndGet();
+    }
+
+    /** How the requests of all sessions go. */
+    public LinkHealth health() {
+        return health;
+    }
+}

@@ -1,0 +1,41 @@
+package io.mpreg.engine.session.queue;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.json.JsonWriter;
+
+/**
+ * Tells a client that one of its consumers has ended since its queue was deleted, behind the last
+ * delivery.
+ */
+record ConsumerEnded(ConsumerFeed intake, MpregException why) implements Outgoing {
+
+    private static final int ENVELOPE = 140;
+    private static final String DELETED = "DELETED";
+
+    @Override
+    public int size() {
+        return ENVELOPE
+                + intake.id().length()
+                + String.valueOf(why.getMessage()).length()
+                + SizeEstimate.of(why.details());
+    }
+
+    @Override
+    public boolean isWanted() {
+        return intake.isLive();
+    }
+
+    @Override
+    public void write(JsonWriter out) {
+        out.begin()
+                .field("op", "consumer.ended")
+                .field("consumer", intake.id())
+                .field("reason", DELETED)
+                .field("code", why.code().id())
+                .field("message", why.getMessage())
+                .field("details", why.details())
+                .end();
+    }
+}

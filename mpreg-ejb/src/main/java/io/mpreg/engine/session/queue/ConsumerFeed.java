@@ -1,0 +1,343 @@
+package io.mpreg.engine.session.queue;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.Departures;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.Payloads;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.json.JsonWriter;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One consumer of a session, with its deliveries that the client has not settled. Its prefetch
+ * bounds how many these are.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class ConsumerFeed implements DeliveryListener<Payload> {
+
+    private static final Logger LOG = System.getLogger(ConsumerFeed.class.getName());
+
+    /** How many deliveries are remembered, as a multiple of those that the client may hold. */
+    private static final int REMEMBERED = 4;
+
+    private static final int UNKNOWN_PREFETCH = 1024;
+
+    private final SessionCore session;
+    private final String id;
+    private final boolean autoAck;
+    private final Map<String, ConsumerFeed> consumers;
+    private final Map<String, ConsumerFeed> index;
+    private volatile boolean live = true;
+    private @Nullable MpregException failure;
+
+    // Guarded by this.
+    private @Nullable Consumer consumer;
+    private @Nullable ArrayDeque<DeliveryPush> held = new ArrayDeque<>(2);
+    private final Map<String, Delivery<Payload>> unsettled = new LinkedHashMap<>();
+    private final DeliveryWindow<DeliveryPush> window;
+    private long prefetch = UNKNOWN_PREFETCH;
+
+    /**
+     * @param index who has a delivery, by its id
+     */
+    ConsumerFeed(
+            SessionCore session,
+            String id,
+            boolean autoAck,
+            Map<String, ConsumerFeed> consumers,
+            Map<String, ConsumerFeed> index) {
+        this.session = session;
+        this.id = id;
+        this.autoAck = autoAck;
+        this.consumers = consumers;
+        this.index = index;
+        this.window = new DeliveryWindow<>(session.host().settings().windowBytes());
+    }
+
+    void attach(Consumer made, int most) {
+        synchronized (this) {
+            consumer = made;
+            prefetch = most > 0 ? most : prefetch;
+        }
+        made.ended()
+                .whenComplete(
+                        (none, why) -> {
+                            if (why instanceof MpregException known) {
+                                ended(known);
+                            }
+                        });
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Whether the client still wants deliveries. */
+    boolean isLive() {
+        return live;
+    }
+
+    /* The queue was deleted; the client learns it behind the last delivery. */
+    private void ended(MpregException why) {
+        synchronized (this) {
+            failure = why;
+            if (held != null) {
+                return;
+            }
+        }
+        notifyEnded(why);
+    }
+
+    private void notifyEnded(MpregException why) {
+        consumers.remove(id, this);
+        forget();
+        session.send(new ConsumerEnded(this, why), false);
+    }
+
+    /** Lets the deliveries go out; the client knows about the consumer. */
+    void open() {
+        synchronized (this) {
+            // Those that come meanwhile go out behind these.
+            DeliveryPush push;
+            while (held != null && (push = held.pollFirst()) != null) {
+                if (window.admits(push)) {
+                    session.send(push, false);
+                }
+            }
+            held = null;
+        }
+        refill();
+        MpregException why;
+        synchronized (this) {
+            why = failure;
+        }
+        if (why != null) {
+            notifyEnded(why);
+        }
+    }
+
+    void allow(int deliveries) {
+        Consumer to;
+        synchronized (this) {
+            prefetch += deliveries;
+            to = consumer;
+        }
+        if (to != null) {
+            to.request(deliveries);
+        }
+    }
+
+    @Override
+    public void onDelivery(Delivery<Payload> delivery) {
+        String handle = delivery.id();
+        DeliveryPush push = new DeliveryPush(this, delivery, handle);
+        String forgotten = null;
+        boolean goes = false;
+        boolean wanted;
+        synchronized (this) {
+            wanted = live;
+            if (wanted && !autoAck) {
+                unsettled.put(handle, delivery);
+                index.put(handle, this);
+                if (unsettled.size() > prefetch * REMEMBERED) {
+                    forgotten = unsettled.keySet().iterator().next();
+                    unsettled.remove(forgotten);
+                }
+            }
+            if (wanted && held != null) {
+                held.add(push);
+            } else if (wanted) {
+                goes = window.admits(push);
+            }
+        }
+        if (forgotten != null) {
+            index.remove(forgotten);
+        }
+        if (goes) {
+            session.send(push, false);
+        } else if (wanted) {
+            Departures.unload(delivery);
+            refill();
+        } else {
+            delivery.nack(Refusal.release());
+        }
+    }
+
+    /* What waited for the window goes out as far as there is room. */
+    private synchronized void refill() {
+        DeliveryPush next;
+        while (held == null && (next = window.next()) != null) {
+            // Of one that is cancelled they are given back when the outbox leaves them out.
+            session.send(next, false);
+        }
+    }
+
+    synchronized @Nullable Delivery<Payload> find(String delivery) {
+        return unsettled.get(delivery);
+    }
+
+    synchronized @Nullable Delivery<Payload> take(String delivery) {
+        return unsettled.remove(delivery);
+    }
+
+    /** The client wants no more; what it has got it may still settle. */
+    void close() {
+        end(Consumer::close);
+    }
+
+    /** The client is gone, or another consumer takes the place of this one. */
+    void abort() {
+        end(Departures::lost);
+        forget();
+    }
+
+    private void end(java.util.function.Consumer<Consumer> ends) {
+        Consumer ending;
+        synchronized (this) {
+            live = false;
+            ending = consumer;
+        }
+        if (ending != null) {
+            ends.accept(ending);
+        }
+    }
+
+    /** Forgets its deliveries. */
+    void forget() {
+        List<String> gone;
+        synchronized (this) {
+            gone = List.copyOf(unsettled.keySet());
+            unsettled.clear();
+        }
+        gone.forEach(index::remove);
+    }
+
+    /** Whether none of its deliveries can be settled any more. */
+    synchronized boolean isSettled() {
+        return unsettled.values().stream().allMatch(Departures::isSettled);
+    }
+
+    /** Ends it with its client, whatever happens; always true. */
+    boolean abortQuietly() {
+        try {
+            abort();
+        } catch (RuntimeException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "consumer " + LogText.of(id) + " did not end well",
+                    LogText.of(e));
+        }
+        return true;
+    }
+
+    /** One delivery on its way. */
+    private static final class DeliveryPush implements Outgoing {
+
+        private static final int ENVELOPE = 260;
+
+        private final ConsumerFeed intake;
+        private final Delivery<Payload> delivery;
+        private final String handle;
+        private final int size;
+        private volatile boolean written;
+
+        DeliveryPush(ConsumerFeed intake, Delivery<Payload> delivery, String handle) {
+            this.handle = handle;
+            this.intake = intake;
+            this.delivery = delivery;
+            this.size =
+                    ENVELOPE
+                            + delivery.queue().length()
+                            + SizeEstimate.of(delivery.payload())
+                            + SizeEstimate.of(delivery.headers().values());
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+
+        @Override
+        public boolean isWanted() {
+            return intake.live;
+        }
+
+        @Override
+        public void write(JsonWriter out) {
+            written = true;
+            out.begin()
+                    .field("op", "delivery")
+                    .field("consumer", intake.id)
+                    .field("queue", delivery.queue())
+                    .field("delivery", handle)
+                    .field("messageId", delivery.messageId().toString())
+                    .field("topic", delivery.topic().orElse(null))
+                    .field("payload", Payloads.toFrame(delivery.payload()))
+                    .field("headers", delivery.headers().values())
+                    .field("attempt", delivery.attempt())
+                    .field(
+                            "timestamp",
+                            intake.session.host().timestamps().text(delivery.timestamp()))
+                    .end();
+        }
+
+        @Override
+        public void write(BinaryWriter out) {
+            written = true;
+            QueueForm.delivery(
+                    out,
+                    new QueueForm.Pushed(
+                            intake.id,
+                            delivery.queue(),
+                            handle,
+                            delivery.messageId(),
+                            delivery.topic(),
+                            delivery.payload(),
+                            delivery.headers(),
+                            delivery.attempt(),
+                            delivery.timestamp()));
+        }
+
+        @Override
+        public void completed() {
+            if (written) {
+                Departures.unload(delivery);
+            }
+            if (intake.window.left(size)) {
+                intake.refill();
+            }
+            if (!written) {
+                // The client has cancelled the consumer meanwhile, and does not know of this one.
+                intake.index.remove(handle);
+                intake.take(handle);
+                delivery.nack(Refusal.release());
+            } else if (intake.autoAck) {
+                delivery.ack()
+                        .exceptionally(
+                                failure -> {
+                                    LOG.log(
+                                            Level.DEBUG,
+                                            "a delivery was not acknowledged, it comes again",
+                                            LogText.of(failure));
+                                    return false;
+                                });
+            }
+        }
+    }
+}

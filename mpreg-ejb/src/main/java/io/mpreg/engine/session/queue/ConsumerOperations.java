@@ -1,0 +1,254 @@
+package io.mpreg.engine.session.queue;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.queue.Acknowledgements;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.wire.bin.Feature;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The consumers of one session, and their deliveries that are not settled. */
+public final class ConsumerOperations {
+
+    private final SessionCore session;
+    private final Map<String, ConsumerFeed> consumers = new ConcurrentHashMap<>();
+    private final Map<String, ConsumerFeed> deliveries = new ConcurrentHashMap<>();
+
+    /** Those that are cancelled, with deliveries that the client may still settle. */
+    private final ArrayDeque<ConsumerFeed> draining = new ArrayDeque<>(0);
+
+    public ConsumerOperations(SessionCore session) {
+        this.session = session;
+    }
+
+    public static void operations(OperationRegistry<ConsumerOperations> registry) {
+        registry.blocking("queue.consume", ConsumerOperations::consume)
+                .blocking("queue.cancel", ConsumerOperations::cancel)
+                .nonBlocking("queue.ack", ConsumerOperations::ack)
+                .nonBlocking("queue.nack", ConsumerOperations::nack)
+                .nonBlocking("queue.extend", ConsumerOperations::extend);
+    }
+
+    private void consume(RequestFields fields, PendingReply answer) {
+        String id =
+                fields.optionalText("consumer")
+                        .orElseGet(() -> session.host().ulids().next().toString());
+        session.admission().checkRegistrationLimit("consumers", consumers, id);
+        int prefetch = Math.min(fields.integer("prefetch", 0, 1), ConsumerSpec.MOST_PREFETCH);
+        ConsumerFeed intake =
+                new ConsumerFeed(session, id, fields.flag("autoAck", false), consumers, deliveries);
+        ConsumerSpec spec =
+                new ConsumerSpec(
+                        fields.text("queue"),
+                        Optional.of(id),
+                        fields.optionalText("group"),
+                        prefetch,
+                        false,
+                        fields.flag("exclusive", false));
+        ConsumerFeed before = consumers.remove(id);
+        if (before != null) {
+            before.abort();
+        }
+        Consumer consumer = session.client().queues().<Payload>consume(spec, Payload.class, intake);
+        intake.attach(consumer, prefetch);
+        consumers.put(id, intake);
+        if (prefetch > 0) {
+            answer.ok("consumer", id, "prefetch", prefetch);
+        } else {
+            answer.ok("consumer", id);
+        }
+        intake.open();
+        if (session.isClosed()) {
+            close();
+        }
+    }
+
+    private void cancel(RequestFields fields, PendingReply answer) {
+        String id = fields.text("consumer");
+        ConsumerFeed intake = consumers.remove(id);
+        if (intake == null) {
+            throw MpregRequestException.notFound("consumer", id);
+        }
+        if (session.isBinary() && !session.supports(Feature.RELEASE)) {
+            // A client library of before returns nothing by itself.
+            intake.close();
+            intake.abort();
+        } else {
+            intake.close();
+            drain(intake);
+        }
+        answer.ok();
+    }
+
+    private void drain(ConsumerFeed intake) {
+        synchronized (draining) {
+            draining.addLast(intake);
+            // They are through about in the order in which they went.
+            ConsumerFeed first;
+            while ((first = draining.peekFirst()) != null && first.isSettled()) {
+                draining.pollFirst();
+                first.forget();
+            }
+        }
+    }
+
+    public void credit(String id, int n) {
+        ConsumerFeed intake = consumers.get(id);
+        if (intake == null) {
+            throw MpregRequestException.notFound("consumer", id);
+        }
+        intake.allow(n);
+    }
+
+    private void ack(RequestFields fields, PendingReply answer) {
+        List<String> ids = new ArrayList<>(fields.texts("deliveries"));
+        fields.optionalText("delivery").ifPresent(ids::add);
+        if (ids.isEmpty() && !fields.has("deliveries")) {
+            throw fields.invalid("delivery", "it is missing, and so are deliveries");
+        }
+        List<CompletableFuture<Boolean>> acks = new ArrayList<>(ids.size());
+        for (String id : ids) {
+            Delivery<Payload> delivery = take(id);
+            if (delivery != null) {
+                acks.add(delivery.ack().toCompletableFuture());
+            }
+        }
+        CompletableFuture<Void> all =
+                CompletableFuture.allOf(acks.toArray(CompletableFuture<?>[]::new));
+        answer.okWhenDone(
+                all,
+                done -> {
+                    long count = acks.stream().filter(CompletableFuture::join).count();
+                    return new Object[] {"acknowledged", count};
+                });
+    }
+
+    /** An acknowledgement in its compact form. */
+    public void ack(long number, String id) {
+        long started = session.host().platform().clock().nanos();
+        session.runInOrder(
+                () -> ack(number, id, started),
+                refusal -> session.refuse(number, "queue.ack", started, refusal));
+    }
+
+    private void ack(long number, String id, long started) {
+        Delivery<Payload> delivery = take(id);
+        CompletionStage<Boolean> outcome =
+                delivery == null ? CompletableFuture.completedFuture(false) : delivery.ack();
+        outcome.whenComplete(
+                (acknowledged, failure) -> {
+                    if (failure != null) {
+                        session.refuse(number, "queue.ack", started, failure);
+                    } else {
+                        session.requests().completed(true, started);
+                        session.send(new AckReply(number, acknowledged ? 1 : 0), true);
+                    }
+                });
+    }
+
+    /** Several acknowledgements in their compact form. */
+    public void ack(long number, List<String> ids) {
+        long started = session.host().platform().clock().nanos();
+        session.runInOrder(
+                () -> ack(number, ids, started),
+                refusal -> session.refuse(number, "queue.ack", started, refusal));
+    }
+
+    private void ack(long number, List<String> ids, long started) {
+        BitSet failed = new BitSet(ids.size());
+        List<Delivery<Payload>> found = new ArrayList<>(ids.size());
+        int[] places = new int[ids.size()];
+        for (int place = 0; place < places.length; place++) {
+            Delivery<Payload> delivery = take(ids.get(place));
+            if (delivery == null) {
+                failed.set(place);
+            } else {
+                places[found.size()] = place;
+                found.add(delivery);
+            }
+        }
+        Acknowledgements.of(found)
+                .whenComplete(
+                        (done, failure) -> {
+                            if (failure != null) {
+                                session.refuse(number, "queue.ack", started, failure);
+                                return;
+                            }
+                            for (int i = done.nextClearBit(0); i < found.size(); ) {
+                                failed.set(places[i]);
+                                i = done.nextClearBit(i + 1);
+                            }
+                            session.requests().completed(true, started);
+                            session.send(new BatchAckReply(number, places.length, failed), true);
+                        });
+    }
+
+    private void nack(RequestFields fields, PendingReply answer) {
+        Refusal refusal =
+                new Refusal(
+                        fields.choice("action", Refusal.Action.class, Refusal.Action.REQUEUE),
+                        fields.millis("delayMs", Duration.ZERO),
+                        fields.text("reason", ""));
+        String id = fields.text("delivery");
+        // One that is refused itself leaves the delivery to be settled.
+        CompletionStage<Boolean> outcome = find(id).nack(refusal);
+        take(id);
+        answer.okWhenDone(outcome, settled -> new Object[] {"settled", settled});
+    }
+
+    private void extend(RequestFields fields, PendingReply answer) {
+        String id = fields.text("delivery");
+        Duration time =
+                fields.millis("ms").orElseThrow(() -> fields.invalid("ms", "it is missing"));
+        answer.okWhenDone(
+                find(id).extend(time),
+                extended -> {
+                    if (!extended) {
+                        throw MpregRequestException.notFound("delivery", id);
+                    }
+                    return new Object[0];
+                });
+    }
+
+    private Delivery<Payload> find(String id) {
+        ConsumerFeed intake = deliveries.get(id);
+        Delivery<Payload> delivery = intake == null ? null : intake.find(id);
+        if (delivery == null) {
+            throw MpregRequestException.notFound("delivery", id);
+        }
+        return delivery;
+    }
+
+    private @Nullable Delivery<Payload> take(String id) {
+        ConsumerFeed intake = deliveries.remove(id);
+        return intake == null ? null : intake.take(id);
+    }
+
+    public void close() {
+        consumers.values().removeIf(ConsumerFeed::abortQuietly);
+        List<ConsumerFeed> cancelled;
+        synchronized (draining) {
+            cancelled = List.copyOf(draining);
+            draining.clear();
+        }
+        cancelled.forEach(ConsumerFeed::abortQuietly);
+        deliveries.clear();
+    }
+}

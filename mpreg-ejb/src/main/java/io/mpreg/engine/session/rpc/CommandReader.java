@@ -1,0 +1,133 @@
+package io.mpreg.engine.session.rpc;
+
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.rpc.EventDependency.Strategy;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.ConditionForm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the commands of a request. Their arguments are passed on as the bytes they came as. */
+final class CommandReader {
+
+    private static final Set<String> RAW = Set.of("args", "kwargs");
+
+    private CommandReader() {}
+
+    static List<Command> commands(RequestFields request) {
+        RawJson raw =
+                request.raw("commands")
+                        .orElseThrow(() -> request.invalid("commands", "is missing"));
+        Object tree;
+        try {
+            tree = Json.parse(raw.utf8(), RAW);
+        } catch (JsonException e) {
+            throw request.invalid("commands", String.valueOf(e.getMessage()));
+        }
+        if (!(tree instanceof List<?> list)) {
+            throw request.invalid("commands", "it must be a list of objects");
+        }
+        List<Command> commands = new ArrayList<>(list.size());
+        for (Object item : list) {
+            if (!(item instanceof Map<?, ?> map)) {
+                throw request.invalid("commands", "it must be a list of objects");
+            }
+            commands.add(command(new RequestFields("commands[" + commands.size() + "].", map)));
+        }
+        return commands;
+    }
+
+    private static Command command(RequestFields fields) {
+        return new Command(
+                fields.text("name"),
+                fields.text("function"),
+                args(fields),
+                kwargs(fields),
+                Set.copyOf(fields.texts("resources")),
+                fields.text("version", ""),
+                fields.optionalText("functionId"),
+                fields.optionalText("targetCluster"),
+                fields.timeout("timeoutMs"),
+                fields.objects("after").stream().map(CommandReader::event).toList());
+    }
+
+    private static List<@Nullable Object> args(RequestFields fields) {
+        Optional<RawJson> raw = fields.raw("args");
+        if (raw.isEmpty()) {
+            return List.of();
+        }
+        try {
+            return new ArrayList<>(Json.items(raw.get()));
+        } catch (JsonException e) {
+            throw fields.invalid("args", "it must be a list");
+        }
+    }
+
+    private static Map<String, @Nullable Object> kwargs(RequestFields fields) {
+        Optional<RawJson> raw = fields.raw("kwargs");
+        if (raw.isEmpty()) {
+            return Map.of();
+        }
+        try {
+            return new LinkedHashMap<>(Json.fields(raw.get()));
+        } catch (JsonException e) {
+            throw fields.invalid("kwargs", "it must be an object");
+        }
+    }
+
+    private static EventDependency event(RequestFields fields) {
+        String pattern = fields.text("pattern");
+        fields.validate("pattern", () -> TopicPattern.of(pattern));
+        Optional<RequestFields> batch = fields.object("batch");
+        return new EventDependency(
+                fields.text("dependency"),
+                fields.choice("type", EventDependency.Type.class)
+                        .orElseThrow(() -> fields.invalid("type", "it is missing")),
+                pattern,
+                fields.strings("filter"),
+                fields.text("field", ""),
+                strategy(fields),
+                ConditionForm.read(fields.place() + "condition", fields.values().get("condition")),
+                fields.millis("delayMs", Duration.ZERO),
+                batch.map(some -> some.integer("count", 0, 0)).orElse(0),
+                batch.flatMap(some -> some.millis("withinMs")).orElse(Duration.ZERO),
+                fields.timeout("timeoutMs"),
+                isRequired(fields),
+                fields.values().get("default"));
+    }
+
+    /* A default says that the command can do without the event. */
+    private static boolean isRequired(RequestFields fields) {
+        boolean hasDefault = fields.values().containsKey("default");
+        if (hasDefault && fields.flag("required", false)) {
+            throw fields.invalid("default", "an event that is required has none");
+        }
+        return fields.flag("required", !hasDefault);
+    }
+
+    /* What is given beside it tells the strategy as well. */
+    private static Strategy strategy(RequestFields fields) {
+        Optional<Strategy> given = fields.choice("strategy", Strategy.class);
+        if (given.isPresent()) {
+            return given.get();
+        }
+        if (fields.has("batch")) {
+            return Strategy.BATCH;
+        }
+        if (fields.has("delayMs")) {
+            return Strategy.DELAYED;
+        }
+        return fields.has("condition") ? Strategy.CONDITIONAL : Strategy.IMMEDIATE;
+    }
+}

@@ -1,0 +1,233 @@
+package io.mpreg.engine.session.rpc;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Registration;
+import io.mpreg.api.rpc.Cacheability;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.transport.CorrelationTracker;
+import io.mpreg.engine.transport.CorrelationTracker.Outcome;
+import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** The functions that a session's client provides, and their invocations that run. */
+public final class ProviderOperations {
+
+    private static final Logger LOG = System.getLogger(ProviderOperations.class.getName());
+
+    private final SessionCore session;
+    private final Map<String, RemoteFunction> providers = new ConcurrentHashMap<>();
+    private final Map<Long, RemoteInvocation> running = new ConcurrentHashMap<>();
+    private final Consumer<CorrelationTracker.Ended<Long>> recordHealth;
+
+    public ProviderOperations(SessionCore session) {
+        this.session = session;
+        this.recordHealth = this::recordHealth;
+    }
+
+    public static void operations(OperationRegistry<ProviderOperations> registry) {
+        registry.nonBlocking("rpc.register", ProviderOperations::register)
+                .nonBlocking("rpc.unregister", ProviderOperations::unregister)
+                .nonBlocking("rpc.return", ProviderOperations::returned)
+                .nonBlocking("rpc.progress", ProviderOperations::progress);
+    }
+
+    SessionCore session() {
+        return session;
+    }
+
+    private void register(RequestFields fields, PendingReply answer) {
+        String name = fields.text("function");
+        fields.validate("function", () -> TopicName.of(name));
+        FunctionSpec spec =
+                new FunctionSpec(
+                        name,
+                        fields.optionalText("functionId"),
+                        fields.text("version", "1"),
+                        Set.copyOf(fields.texts("resources")),
+                        Set.copyOf(fields.texts("tags")),
+                        fields.flag("idempotent", false),
+                        fields.integer("concurrency", 0, 0),
+                        fields.text("description", ""),
+                        fields.strings("parameters"),
+                        fields.text("result", ""),
+                        fields.object("cacheable").map(ProviderOperations::cacheability),
+                        fields.patterns("topics"),
+                        fields.optionalText("publishTo"));
+        session.admission().checkRegistrationLimit("functions", providers, "");
+        RemoteFunction function = new RemoteFunction(this);
+        Registration registration = session.client().rpc().register(spec, function::invoke);
+        function.registered(registration);
+        providers.put(registration.id(), function);
+        answer.ok("provider", registration.id());
+        function.open();
+        if (session.isClosed()) {
+            close();
+        }
+    }
+
+    private static Cacheability cacheability(RequestFields fields) {
+        Set<String> tags = Set.copyOf(fields.texts("tags"));
+        Set<String> inputs = Set.copyOf(fields.texts("dependsOn"));
+        Duration life = fields.millis("ttlMs", Duration.ZERO);
+        if (life.isZero()) {
+            throw fields.invalid("ttlMs", "it must be longer than nothing");
+        }
+        return new Cacheability(life, tags, inputs);
+    }
+
+    private void unregister(RequestFields fields, PendingReply answer) {
+        String id = fields.text("provider");
+        RemoteFunction function = providers.remove(id);
+        if (function == null) {
+            throw MpregRequestException.notFound("provider", id);
+        }
+        function.close();
+        answer.ok();
+    }
+
+    private void returned(RequestFields fields, PendingReply answer) {
+        RemoteInvocation invocation = running(fields.text("invocation"));
+        if (fields.has("error")) {
+            RequestFields error = fields.object("error").orElseThrow();
+            String message = error.text("message", "the function gives no reason");
+            ended(invocation, Outcome.FAILED);
+            invocation.fail(
+                    MpregException.of(
+                            ErrorCode.EXECUTION_FAILED,
+                            message,
+                            error.optionalText("type")
+                                    .map(type -> Map.of("type", type))
+                                    .orElse(Map.of())));
+        } else {
+            Payload value = fields.payload("value");
+            succeeded(invocation, value);
+        }
+        answer.ok();
+    }
+
+    private RemoteInvocation running(String id) {
+        RemoteInvocation invocation = null;
+        try {
+            invocation = running.get(Long.parseLong(id, Character.MAX_RADIX));
+        } catch (NumberFormatException e) {
+            LOG.log(Level.DEBUG, "no invocation has such an id", LogText.of(e));
+        }
+        if (invocation == null) {
+            throw MpregRequestException.notFound("invocation", id);
+        }
+        return invocation;
+    }
+
+    /** An invocation has ended, as the client says in compact form, which has no reply. */
+    public void returned(InvokeForm.Returned returned) {
+        RemoteInvocation invocation = running.get(returned.number());
+        if (invocation == null) {
+            return;
+        }
+        try {
+            Payload value = returned.value();
+            if (value == null) {
+                ended(invocation, Outcome.FAILED);
+                invocation.fail(
+                        MpregException.of(
+                                ErrorCode.EXECUTION_FAILED,
+                                returned.message(),
+                                returned.type().isEmpty()
+                                        ? Map.of()
+                                        : Map.of("type", returned.type())));
+            } else {
+                if (value.isJson()) {
+                    Json.check(value.bytes());
+                }
+                succeeded(invocation, value);
+            }
+        } catch (JsonException e) {
+            ended(invocation, Outcome.FAILED);
+            String reason = "the value is " + e.getMessage();
+            invocation.fail(MpregException.of(ErrorCode.EXECUTION_FAILED, reason));
+            session.sendError(MpregRequestException.field("value", reason), "rpc.return");
+        } catch (MpregException e) {
+            session.sendError(e, "rpc.return");
+        }
+    }
+
+    private void succeeded(RemoteInvocation invocation, Payload value) {
+        invocation.succeed(value);
+        ended(invocation, Outcome.ANSWERED);
+        checkSize(value);
+    }
+
+    /* The caller learns of a result that is too large, and so does who made it. */
+    private void checkSize(Payload value) {
+        int most = session.host().settings().maxPayload();
+        if (value.sizeBound() > most && value.size() > most) {
+            throw MpregException.of(
+                    ErrorCode.PAYLOAD_TOO_LARGE,
+                    "the value has " + value.size() + " bytes, at most " + most + " may be",
+                    Map.of("limit", most, "bytes", value.size()));
+        }
+    }
+
+    private void progress(RequestFields fields, PendingReply answer) {
+        RemoteInvocation invocation = running(fields.text("invocation"));
+        invocation.progress(fields.decimal("percent"), fields.text("step", ""));
+        answer.ok();
+    }
+
+    void started(RemoteInvocation invocation) {
+        Long number = invocation.number();
+        running.put(number, invocation);
+        session.host().tracker().started(number, recordHealth);
+        if (session.isClosed() && ended(invocation, Outcome.LOST)) {
+            invocation.lost();
+        }
+    }
+
+    /* What a client does not answer tells of its health; what it refuses does not. */
+    private void recordHealth(CorrelationTracker.Ended<Long> ended) {
+        boolean good = ended.outcome() == Outcome.ANSWERED || ended.outcome() == Outcome.FAILED;
+        if (good || ended.outcome() == Outcome.EXPIRED) {
+            session.requests().recordWithoutBreaker(good, ended.latencyNanos());
+        }
+    }
+
+    /** Whether it was still running. */
+    boolean ended(RemoteInvocation invocation, Outcome how) {
+        Long number = invocation.number();
+        session.host().tracker().ended(number, how);
+        return running.remove(number, invocation);
+    }
+
+    public void close() {
+        for (RemoteFunction function : providers.values()) {
+            try {
+                function.close();
+            } catch (RuntimeException e) {
+                LOG.log(Level.WARNING, "a function could not be withdrawn", LogText.of(e));
+            }
+        }
+        providers.clear();
+        for (RemoteInvocation invocation : running.values()) {
+            if (ended(invocation, Outcome.LOST)) {
+                invocation.lost();
+            }
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.mpreg.engine.session.topic;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Message;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
+import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.WireValues;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Publishing, and the subscriptions of one session. */
+public final class TopicOperations {
+
+    private static final int LATEST = 100;
+    private static final double MILLIS = 1000;
+    private static final double MAX_BACKLOG_SECONDS = 3_155_760_000.0;
+
+    private final SessionCore session;
+    private final TopicClient topics;
+    private final Map<String, SubscriptionFeed> feeds = new ConcurrentHashMap<>();
+
+    public TopicOperations(SessionCore session) {
+        this.session = session;
+        this.topics = session.client().topics();
+    }
+
+    public static void operations(OperationRegistry<TopicOperations> registry) {
+        registry.nonBlocking("publish", TopicOperations::publish)
+                .nonBlocking("subscribe", TopicOperations::subscribe)
+                .nonBlocking("unsubscribe", TopicOperations::unsubscribe)
+                .blocking("latest", TopicOperations::latest);
+    }
+
+    private void publish(RequestFields fields, PendingReply answer) {
+        Publication publication =
+                new Publication(
+                        fields.text("topic"),
+                        fields.payload("payload"),
+                        fields.headers(),
+                        fields.ulid("messageId"),
+                        fields.choice("guarantee", Guarantee.class, Guarantee.FIRE_AND_FORGET),
+                        fields.choice("priority", Priority.class, Priority.NORMAL),
+                        fields.millis("ttlMs"),
+                        fields.integer("requiredAcks", 1, 1));
+        boolean kept = publication.guarantee() != Guarantee.FIRE_AND_FORGET;
+        answer.okWhenDone(
+                topics.publishAsync(session.principalHeader().stamp(publication)),
+                receipt -> kept ? keptFields(receipt) : fields(receipt));
+    }
+
+    private static Object[] fields(PublishReceipt receipt) {
+        return new Object[] {
+            "messageId", receipt.messageId(),
+            "correlationId", receipt.correlationId(),
+            "matched", receipt.matched()
+        };
+    }
+
+    private static Object[] keptFields(PublishReceipt receipt) {
+        return new Object[] {
+            "messageId", receipt.messageId(),
+            "correlationId", receipt.correlationId(),
+            "matched", receipt.matched(),
+            "queues", receipt.queues(),
+            "durables", receipt.durables(),
+            "duplicate", receipt.duplicate()
+        };
+    }
+
+    /** A publication in its compact form. */
+    public static void publish(SessionCore session, long number, Publication publication) {
+        long started = session.host().platform().clock().nanos();
+        session.runInOrder(
+                () -> publish(session, number, publication, started),
+                refusal -> session.refuse(number, "publish", started, refusal));
+    }
+
+    private static void publish(
+            SessionCore session, long number, Publication publication, long started) {
+        session.client()
+                .topics()
+                .publishAsync(session.principalHeader().stamp(publication))
+                .whenComplete(
+                        (receipt, failure) -> {
+                            if (failure != null) {
+                                session.refuse(number, "publish", started, failure);
+                            } else {
+                                session.requests().completed(true, started);
+                                session.send(new PublishReply(number, receipt, 1), true);
+                            }
+                        });
+    }
+
+    private void subscribe(RequestFields fields, PendingReply answer) {
+        String id =
+                fields.optionalText("subscription")
+                        .orElseGet(() -> session.host().ulids().next().toString());
+        OptionalInt credit =
+                fields.has("credit")
+                        ? OptionalInt.of(fields.integer("credit", 0))
+                        : OptionalInt.empty();
+        SubscriptionFeed feed =
+                new SubscriptionFeed(
+                        session,
+                        feeds,
+                        id,
+                        fields.text("tag", ""),
+                        credit,
+                        fields.flag("joined", false));
+        SubscriptionSpec spec =
+                new SubscriptionSpec(
+                        Optional.of(id),
+                        fields.patterns("patterns"),
+                        fields.optionalText("group"),
+                        fields.choice("choice", GroupChoice.class, GroupChoice.ROUND_ROBIN),
+                        fields.strings("filter"),
+                        backlog(fields),
+                        fields.ulid("sinceMessageId"),
+                        fields.optionalText("durable"),
+                        fields.flag("persistent", false),
+                        OptionalInt.of(0),
+                        fields.choice(
+                                "onSlow", SlowConsumerPolicy.class, SlowConsumerPolicy.DROP_OLDEST),
+                        fields.optionalText("keyHeader"));
+        session.admission().checkRegistrationLimit("subscriptions", feeds, id);
+        Subscription subscription = topics.subscribe(spec, Payload.class, feed);
+        SubscriptionFeed before = feeds.put(id, feed);
+        if (before != null) {
+            before.replaced(feed, subscription);
+        }
+        answer.ok("subscription", id, "replayed", subscription.replayed());
+        feed.open(subscription);
+        if (session.isClosed()) {
+            close();
+        }
+    }
+
+    private static Duration backlog(RequestFields fields) {
+        if (!fields.has("backlogSeconds")) {
+            return Duration.ZERO;
+        }
+        double seconds = fields.decimal("backlogSeconds");
+        if (!(seconds >= 0)) {
+            throw fields.invalid("backlogSeconds", "it must not be negative");
+        }
+        return Duration.ofMillis((long) (Math.min(seconds, MAX_BACKLOG_SECONDS) * MILLIS));
+    }
+
+    private void unsubscribe(RequestFields fields, PendingReply answer) {
+        SubscriptionFeed feed = feeds.remove(fields.text("subscription"));
+        answer.ok("removed", feed != null && feed.unsubscribe());
+    }
+
+    public void credit(String subscription, int n) {
+        SubscriptionFeed feed = feeds.get(subscription);
+        if (feed == null) {
+            throw MpregRequestException.notFound("subscription", subscription);
+        }
+        feed.allow(n);
+    }
+
+    private void latest(RequestFields fields, PendingReply answer) {
+        answer.ok(
+                "messages",
+                topics.latest(fields.text("pattern"), fields.integer("limit", LATEST, 1)).stream()
+                        .map(this::message)
+                        .toList());
+    }
+
+    private Map<String, Object> message(Message<Payload> message) {
+        return WireValues.object(
+                "topic", message.topic(),
+                "payload", message.payload(),
+                "headers", message.headers().values(),
+                "messageId", message.id().toString(),
+                "timestamp", session.host().timestamps().text(message.timestamp()),
+                "replayed", message.replayed());
+    }
+
+    public void close() {
+        feeds.values().removeIf(SubscriptionFeed::unsubscribeQuietly);
+    }
+}

@@ -1,0 +1,97 @@
+package io.mpreg.web.endpoint;
+
+import io.mpreg.ejb.session.Peer;
+import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.ejb.session.User;
+import io.mpreg.web.socket.ContainerChannel;
+import io.mpreg.wire.ws.CloseCode;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.websocket.CloseReason;
+import jakarta.websocket.Endpoint;
+import jakarta.websocket.EndpointConfig;
+import jakarta.websocket.MessageHandler;
+import jakarta.websocket.PongMessage;
+import jakarta.websocket.Session;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where clients connect to. {@link EndpointConfiguration} tells the container; an annotation could
+ * name no limit but one for all configurations.
+ *
+ * <p><b>Threads.</b> One instance per connection; the container calls it with one message at a
+ * time.
+ */
+public class ClientEndpoint extends Endpoint {
+
+    /** Where the classes of WildFly's web server are. */
+    private static final String UNDERTOW = "io.undertow.";
+
+    private volatile @Nullable ContainerChannel link;
+
+    @Override
+    public void onOpen(Session socket, EndpointConfig config) {
+        // WildFly injects nothing into an endpoint without an annotation.
+        ContainerChannel opened =
+                accept(socket, Handshake.of(config), CDI.current().select(SessionPort.class).get());
+        link = opened;
+        if (opened == null) {
+            return;
+        }
+        if (socket.getContainer().getClass().getName().startsWith(UNDERTOW)) {
+            MessageHandler.Partial<String> texts = opened::text;
+            socket.addMessageHandler(String.class, texts);
+        } else {
+            // Open Liberty fails on a part that ends within a character.
+            MessageHandler.Whole<String> texts = text -> opened.text(text, true);
+            socket.addMessageHandler(String.class, texts);
+        }
+        MessageHandler.Whole<byte[]> bytes = opened::bytes;
+        socket.addMessageHandler(byte[].class, bytes);
+        MessageHandler.Whole<PongMessage> pongs = pong -> opened.pong(pong.getApplicationData());
+        socket.addMessageHandler(PongMessage.class, pongs);
+    }
+
+    /** Opens a session, or closes the connection and returns null if the client is refused. */
+    static @Nullable ContainerChannel accept(
+            Session socket, Handshake.Notes notes, SessionPort port) {
+        SocketSettings settings = port.settings();
+        String subprotocol = Objects.requireNonNullElse(socket.getNegotiatedSubprotocol(), "");
+        ContainerChannel link =
+                new ContainerChannel(socket, Subprotocols.options(subprotocol, settings));
+        User user = notes.user();
+        if (!Subprotocols.isKnown(subprotocol)) {
+            link.close(CloseCode.PROTOCOL_ERROR, Subprotocols.refusal());
+            return null;
+        }
+        if (!OriginRule.allows(settings, notes)) {
+            link.close(CloseCode.POLICY, "origin '" + notes.origin() + "' may not connect");
+            return null;
+        }
+        if (settings.secured() && user.isAnonymous()) {
+            // The request passed the filter during startup, before the node was known to be
+            // secured.
+            link.close(CloseCode.POLICY, "not authenticated");
+            return null;
+        }
+        Peer peer = new Peer(socket.getId(), subprotocol, user.name(), user.roles());
+        return link.open(channel -> port.open(peer, channel)) ? link : null;
+    }
+
+    @Override
+    public void onClose(Session socket, CloseReason reason) {
+        ContainerChannel to = link;
+        if (to != null) {
+            to.receiver().closed(reason.getCloseCode().getCode() + " " + reason.getReasonPhrase());
+        }
+    }
+
+    @Override
+    public void onError(Session socket, Throwable failure) {
+        ContainerChannel to = link;
+        if (to != null) {
+            to.failed(failure);
+        }
+    }
+}

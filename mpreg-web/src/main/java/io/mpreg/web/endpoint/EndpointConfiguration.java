@@ -1,0 +1,25 @@
+package io.mpreg.web.endpoint;
+
+import jakarta.websocket.Endpoint;
+import jakarta.websocket.server.ServerApplicationConfig;
+import jakarta.websocket.server.ServerEndpointConfig;
+import java.util.List;
+import java.util.Set;
+
+/** Tells the container where the endpoint is, and what it speaks. */
+public final class EndpointConfiguration implements ServerApplicationConfig {
+
+    @Override
+    public Set<ServerEndpointConfig> getEndpointConfigs(Set<Class<? extends Endpoint>> found) {
+        return Set.of(
+                ServerEndpointConfig.Builder.create(ClientEndpoint.class, "/ws")
+                        .subprotocols(List.of(Subprotocols.JSON, Subprotocols.BINARY))
+                        .configurator(new Handshake())
+                        .build());
+    }
+
+    @Override
+    public Set<Class<?>> getAnnotatedEndpointClasses(Set<Class<?>> found) {
+        return found;
+    }
+}

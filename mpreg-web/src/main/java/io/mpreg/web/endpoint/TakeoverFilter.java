@@ -1,0 +1,109 @@
+package io.mpreg.web.endpoint;
+
+import io.mpreg.ejb.session.Peer;
+import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.ejb.session.User;
+import io.mpreg.web.socket.ReadBuffers;
+import io.mpreg.web.socket.StreamChannel;
+import io.mpreg.wire.ws.AcceptKey;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.inject.Inject;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes connections of clients over from Open Liberty's WebSockets, and lets this application read
+ * and write their frames ({@link StreamChannel}). Everything else goes its way: other servers,
+ * other protocols, and what would be refused.
+ */
+public class TakeoverFilter extends HttpFilter {
+
+    private static final long serialVersionUID = 1L;
+
+    private static final String PROTOCOL = "Sec-WebSocket-Protocol";
+    private static final String KEY = "Sec-WebSocket-Key";
+    private static final String VERSION = "13";
+
+    /** Where Open Liberty's own classes are. */
+    private static final String LIBERTY = "com.ibm.";
+
+    private final transient ReadBuffers buffers = new ReadBuffers();
+    @Inject private transient @Nullable SessionPort port;
+    @Resource private transient @Nullable ManagedScheduledExecutorService timer;
+
+    @Override
+    protected void doFilter(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (!getServletContext().getClass().getName().startsWith(LIBERTY) || !takes(request)) {
+            chain.doFilter(request, response);
+            return;
+        }
+        User user = User.of(request.getUserPrincipal(), request::isUserInRole);
+        SessionPort to = Objects.requireNonNull(port);
+        Handshake.Notes notes =
+                new Handshake.Notes(header(request, "Origin"), header(request, "Host"), user);
+        if (!to.settings().streams()
+                || !OriginRule.allows(to.settings(), notes)
+                || to.settings().secured() && user.isAnonymous()) {
+            chain.doFilter(request, response);
+            return;
+        }
+        response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
+        response.setHeader("Upgrade", "websocket");
+        response.setHeader("Connection", connection(header(request, "User-Agent")));
+        response.setHeader("Sec-WebSocket-Accept", AcceptKey.of(header(request, KEY)));
+        String subprotocol = Subprotocols.chosen(List.of(header(request, PROTOCOL)));
+        response.setHeader(PROTOCOL, subprotocol);
+        String address = request.getRemoteAddr() + ":" + request.getRemotePort();
+        Peer peer = new Peer(address, subprotocol, user.name(), user.roles());
+        request.upgrade(StreamChannel.class)
+                .configure(
+                        new StreamChannel.Setup(
+                                Subprotocols.options(subprotocol, to.settings()),
+                                channel -> to.open(peer, channel),
+                                buffers,
+                                Objects.requireNonNull(timer)));
+    }
+
+    /* Whether it is a handshake for a protocol that is known. */
+    static boolean takes(HttpServletRequest request) {
+        return "GET".equals(request.getMethod())
+                && header(request, "Upgrade").equalsIgnoreCase("websocket")
+                && header(request, "Connection").toLowerCase(Locale.ROOT).contains("upgrade")
+                && header(request, "Sec-WebSocket-Version").equals(VERSION)
+                && !header(request, KEY).isEmpty()
+                && isCarried(
+                        Subprotocols.chosen(List.of(header(request, PROTOCOL))),
+                        !header(request, "Origin").isEmpty());
+    }
+
+    /* Of clients that speak JSON only pages: others may want the exact answer of the container. */
+    private static boolean isCarried(String subprotocol, boolean isPage) {
+        return subprotocol.equals(Subprotocols.BINARY)
+                || subprotocol.equals(Subprotocols.JSON) && isPage;
+    }
+
+    /**
+     * What the answer to a handshake says of the connection. Liberty goes on with HTTP on one that
+     * a WebSocket has ended on, unless it was told to close it. The client of the JDK takes no
+     * answer that says so; it closes connections itself.
+     */
+    static String connection(String userAgent) {
+        return userAgent.startsWith("Java-http-client") ? "Upgrade" : "Upgrade, close";
+    }
+
+    private static String header(HttpServletRequest request, String name) {
+        String value = request.getHeader(name);
+        return value == null ? "" : value;
+    }
+}

@@ -1,0 +1,353 @@
+package io.mpreg.web.socket;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.CloseCode;
+import io.mpreg.wire.ws.CloseFrame;
+import io.mpreg.wire.ws.Opcode;
+import io.mpreg.wire.ws.ProtocolViolation;
+import jakarta.servlet.ReadListener;
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.http.HttpUpgradeHandler;
+import jakarta.servlet.http.WebConnection;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One WebSocket whose frames this application reads and writes itself, over the streams of a
+ * connection that Open Liberty has upgraded, and its session.
+ *
+ * <p>Open Liberty's own WebSockets read 8 KiB at a time, after a turn of two threads each; here as
+ * much is read as there is.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; Liberty reads with one at a time.
+ */
+public final class StreamChannel
+        implements HttpUpgradeHandler, ReadListener, FrameDecoder.Sink, Channel {
+
+    private static final Logger LOG = System.getLogger(StreamChannel.class.getName());
+
+    /** How long the other end has to answer a closing frame. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** What makes it likely that more is there already. */
+    private static final int READ_AGAIN_BYTES = 8 << 10;
+
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private @Nullable Setup setup;
+    private @Nullable WebConnection connection;
+    private @Nullable ServletInputStream input;
+    private @Nullable StreamOutput output;
+
+    /** None when what still comes is not looked at. */
+    private @Nullable FrameDecoder decoder;
+
+    private volatile @Nullable FrameReceiver receiver;
+    private final AtomicBoolean watching = new AtomicBoolean();
+    private volatile @Nullable Future<?> watch;
+    private volatile @Nullable Future<?> closeTimer;
+
+    /** For the container. */
+    public StreamChannel() {}
+
+    /**
+     * What is known before the connection is made.
+     *
+     * @param options who it is
+     * @param acceptor where its session is opened
+     * @param buffers what is read into
+     * @param timer ends connections whose other end does not
+     */
+    public record Setup(
+            ChannelOptions options,
+            Function<Channel, FrameReceiver> acceptor,
+            ReadBuffers buffers,
+            ScheduledExecutorService timer) {}
+
+    /** Says for whom it is; before {@link #init}. */
+    public void configure(Setup as) {
+        setup = as;
+    }
+
+    private Setup setup() {
+        return Objects.requireNonNull(setup);
+    }
+
+    private StreamOutput output() {
+        return Objects.requireNonNull(output);
+    }
+
+    @Override
+    public void init(WebConnection made) {
+        connection = made;
+        try {
+            input = made.getInputStream();
+            Headroom headroom = new Headroom(new SecureRandom());
+            int data = setup().options().opcode();
+            StreamOutput out =
+                    new StreamOutput(made.getOutputStream(), data, headroom, this::failed);
+            output = out;
+            made.getOutputStream().setWriteListener(out);
+            decoder = new FrameDecoder(this, setup().options());
+            open();
+            Objects.requireNonNull(input).setReadListener(this);
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void open() {
+        try {
+            receiver = setup().acceptor().apply(this);
+        } catch (MpregException e) {
+            close(CloseCode.TRY_LATER, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void onDataAvailable() {
+        byte[] buffer = setup().buffers().take();
+        try {
+            ServletInputStream from = Objects.requireNonNull(input);
+            int read = buffer.length;
+            // Behind little there is hardly ever more; Liberty looks for that itself, on its way.
+            while (read >= READ_AGAIN_BYTES
+                    && !ended.get()
+                    && from.isReady()
+                    && (read = from.read(buffer)) > 0) {
+                take(buffer, read);
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            failed(e);
+        } finally {
+            setup().buffers().release(buffer);
+        }
+    }
+
+    private void take(byte[] bytes, int count) {
+        FrameReceiver to = receiver;
+        if (to == null) {
+            decode(bytes, count);
+        } else {
+            to.together(() -> decode(bytes, count));
+            FrameDecoder frames = decoder;
+            if (frames != null && frames.isWithinMessage()) {
+                // A message can take long: what comes of it is a sign of life.
+                to.pong();
+            }
+        }
+    }
+
+    private void decode(byte[] bytes, int count) {
+        FrameDecoder frames = decoder;
+        if (frames == null) {
+            return;
+        }
+        try {
+            frames.take(bytes, 0, count);
+        } catch (ProtocolViolation e) {
+            decoder = null;
+            // The session first, which still answers what came before.
+            closed(String.valueOf(e.getMessage()));
+            close(e.closeCode(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void message(byte[] bytes) {
+        FrameReceiver to = receiver;
+        if (to != null && !closing.get()) {
+            to.frame(bytes);
+        }
+    }
+
+    @Override
+    public boolean reserve(long bytes) {
+        FrameReceiver to = receiver;
+        return to == null || to.reserve(bytes);
+    }
+
+    @Override
+    public void skipped(byte[] beginning, long bytes) {
+        FrameReceiver to = receiver;
+        if (to != null && !closing.get()) {
+            to.skipped(beginning, bytes);
+        }
+    }
+
+    @Override
+    public void control(int opcode, byte[] payload) throws ProtocolViolation {
+        switch (opcode) {
+            case Opcode.PING -> output().pong(payload);
+            case Opcode.PONG -> pong(payload);
+            default -> {
+                int code = CloseFrame.decode(payload).answerCode();
+                closed("closed by the client with " + code);
+                close(code, "");
+                end();
+            }
+        }
+    }
+
+    private void pong(byte[] payload) {
+        output().answered(ByteBuffer.wrap(payload));
+        FrameReceiver to = receiver;
+        if (to != null) {
+            to.pong();
+        }
+    }
+
+    @Override
+    public void onAllDataRead() {
+        failed(new IOException("the client has cut the connection"));
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        failed(failure);
+    }
+
+    /** The connection is of no more use. */
+    private void failed(Throwable failure) {
+        closing.set(true);
+        FrameReceiver ending = receiver;
+        try {
+            if (ending != null) {
+                ending.failed(failure);
+            }
+        } finally {
+            end();
+        }
+    }
+
+    private void closed(String reason) {
+        FrameReceiver ending = receiver;
+        if (ending != null) {
+            ending.closed(reason);
+        }
+    }
+
+    @Override
+    public void send(byte[] frame, Sent sent) {
+        output().send(frame, sent);
+        if (output().isBehind()) {
+            watch();
+        }
+    }
+
+    /* Who does not take a frame in its time does not get another one. */
+    private void watch() {
+        long before = output().written();
+        if (!watching.compareAndSet(false, true)) {
+            return;
+        }
+        Future<?> made =
+                schedule(
+                        () -> {
+                            watching.set(false);
+                            if (!ended.get() && output().isBehind()) {
+                                if (output().written() == before) {
+                                    failed(new IOException("a frame was not taken"));
+                                } else {
+                                    watch();
+                                }
+                            }
+                        },
+                        setup().options().sendTimeout());
+        watch = made;
+        if (made == null) {
+            watching.set(false);
+        }
+    }
+
+    private @Nullable Future<?> schedule(Runnable action, Duration time) {
+        try {
+            return setup().timer().schedule(action, time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException | IllegalStateException e) {
+            LOG.log(Level.DEBUG, "the server stops", e);
+            return null;
+        }
+    }
+
+    @Override
+    public void ping() {
+        output().ping();
+    }
+
+    @Override
+    public void close(int code, String reason) {
+        if (!closing.compareAndSet(false, true)) {
+            return;
+        }
+        output().close(new CloseFrame(code, reason).encode());
+        if (code == CloseCode.GOING_AWAY) {
+            // The application stops, and with it whatever could look after the connection.
+            end();
+        } else {
+            endLater();
+        }
+    }
+
+    private void endLater() {
+        Future<?> later = schedule(this::end, CLOSE_TIMEOUT);
+        closeTimer = later;
+        if (later == null) {
+            end();
+        } else if (ended.get()) {
+            later.cancel(false);
+        }
+    }
+
+    /* Gives the connection back to the container. */
+    private void end() {
+        if (!ended.compareAndSet(false, true)) {
+            return;
+        }
+        cancel(closeTimer);
+        cancel(watch);
+        StreamOutput out = output;
+        if (out == null) {
+            release();
+        } else {
+            out.end(this::release);
+        }
+    }
+
+    private static void cancel(@Nullable Future<?> task) {
+        if (task != null) {
+            task.cancel(false);
+        }
+    }
+
+    private void release() {
+        try {
+            Objects.requireNonNull(connection).close();
+        } catch (Exception e) {
+            LOG.log(Level.DEBUG, "the connection was closed already", e);
+        }
+    }
+
+    @Override
+    public void destroy() {
+        closing.set(true);
+        closed("the server has closed the connection");
+        StreamOutput out = output;
+        if (out != null) {
+            out.onError(new IOException("the server has closed the connection"));
+        }
+    }
+}
