@@ -5,7 +5,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.run.OpenRequest;
-import io.mpreg.engine.rpc.run.RequestFailures;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +66,7 @@ final class CallerFuture<T, R> extends CompletableFuture<R> {
         Object before = Correlation.enter(correlationId);
         try {
             if (result == null) {
-                completeExceptionally(RequestFailures.typed(Objects.requireNonNull(error)));
+                completeExceptionally(OpenRequest.failure(Objects.requireNonNull(error)));
             } else {
                 complete(extract.apply(result));
             }

@@ -20,7 +20,6 @@ import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.run.RequestFailures;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -97,7 +96,7 @@ final class NodeRpcClient implements RpcClient {
                     Map.of(),
                     e);
         } catch (ExecutionException e) {
-            throw RequestFailures.typed(Objects.requireNonNull(e.getCause()));
+            throw OpenRequest.failure(Objects.requireNonNull(e.getCause()));
         }
     }
 

@@ -97,6 +97,7 @@ class CancellationStressTest {
                             .isEqualTo(CommandStatus.SUCCEEDED);
                 }
             }
+            raceSingleCalls(client, pool);
             assertThat(RpcProbe.openRequests(engine)).isZero();
             assertThat(router.registered).hasValue(baseline);
             for (int i = 0; i < 10; i++) {
@@ -110,6 +111,25 @@ class CancellationStressTest {
             engine.close();
         } finally {
             pool.shutdownNow();
+        }
+    }
+
+    private static void raceSingleCalls(RpcClient client, ExecutorService pool) throws Exception {
+        Random random = new Random(1);
+        for (int i = 0; i < REQUESTS; i++) {
+            String id = "s" + i;
+            RpcRequest request =
+                    RpcRequest.of(Command.of("a", "t.odd", random.nextInt(3)))
+                            .requestId(id)
+                            .timeout(Duration.ofNanos(1L + random.nextInt(200_000)));
+            pool.execute(() -> client.cancel(id));
+            RpcResult result =
+                    client.executeAsync(request).toCompletableFuture().get(20, TimeUnit.SECONDS);
+            assertThat(result.outcomes().get("a").status())
+                    .isIn(
+                            CommandStatus.SUCCEEDED,
+                            CommandStatus.CANCELLED,
+                            CommandStatus.TIMED_OUT);
         }
     }
 }

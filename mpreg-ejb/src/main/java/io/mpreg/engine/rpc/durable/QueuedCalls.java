@@ -14,8 +14,8 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.run.RequestFailures;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
@@ -208,7 +208,7 @@ public final class QueuedCalls implements DurableCalls {
                             if (error == null) {
                                 pending.ended().complete(payload);
                             } else {
-                                pending.ended().completeExceptionally(RequestFailures.typed(error));
+                                pending.ended().completeExceptionally(OpenRequest.failure(error));
                             }
                         });
         return pending;
@@ -225,8 +225,7 @@ public final class QueuedCalls implements DurableCalls {
                         (receipt, error) -> {
                             if (error != null) {
                                 pendingCalls.remove(call.requestId(), pending);
-                                pending.stored()
-                                        .completeExceptionally(RequestFailures.typed(error));
+                                pending.stored().completeExceptionally(OpenRequest.failure(error));
                             } else {
                                 pending.dropArguments();
                                 record(call);

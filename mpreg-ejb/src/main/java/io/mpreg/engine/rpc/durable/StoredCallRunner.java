@@ -17,7 +17,6 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.run.RequestFailures;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.json.Json;
@@ -144,7 +143,7 @@ final class StoredCallRunner {
                 .whenComplete(
                         (result, error) -> {
                             if (error != null) {
-                                failed(pending, RequestFailures.typed(error));
+                                failed(pending, OpenRequest.failure(error));
                             } else {
                                 ended(pending, result);
                             }
@@ -194,7 +193,7 @@ final class StoredCallRunner {
                         postpone(
                                 pending,
                                 "its result could not be published: "
-                                        + RequestFailures.typed(error).getMessage());
+                                        + OpenRequest.failure(error).getMessage());
                     }
                 });
     }
@@ -255,7 +254,7 @@ final class StoredCallRunner {
                             if (error == null) {
                                 stored(pending, payload);
                             } else {
-                                notStored(pending, result, RequestFailures.typed(error));
+                                notStored(pending, result, OpenRequest.failure(error));
                             }
                         });
     }

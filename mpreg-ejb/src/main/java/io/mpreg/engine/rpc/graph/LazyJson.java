@@ -16,10 +16,6 @@ public final class LazyJson {
         this.payload = payload;
     }
 
-    Payload payload() {
-        return payload;
-    }
-
     /** Returns the value at a path; the empty path yields the payload without parsing. */
     public Payload at(ValuePath path) throws ValuePath.Missing {
         if (path.steps().isEmpty()) {

@@ -160,6 +160,8 @@ final class FunctionRun implements Runnable {
     }
 
     private AttemptEnd failure(Throwable thrown) {
+        // Not Futures.unwrap: an ExecutionException from a nested call is the function's own
+        // failure, even if its cause is a lost provider.
         Throwable cause = thrown;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -111,5 +112,13 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
                         ErrorCode.INTERNAL,
                         "the node failed; its log has the incident " + incident,
                         Map.of("incident", incident)));
+    }
+
+    /** Converts the failure of a request's future to the exception that callers receive. */
+    public static MpregException failure(Throwable error) {
+        Throwable cause = Futures.unwrap(error);
+        return cause instanceof MpregException known
+                ? known
+                : MpregException.of(ErrorCode.INTERNAL, "the request was aborted", Map.of(), cause);
     }
 }

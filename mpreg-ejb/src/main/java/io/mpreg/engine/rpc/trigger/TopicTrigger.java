@@ -19,7 +19,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.durable.ResultPublication;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
-import io.mpreg.engine.rpc.run.RequestFailures;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -174,7 +174,7 @@ final class TopicTrigger implements BatchedListener {
         result.whenComplete(
                 (done, failure) -> {
                     if (failure != null) {
-                        lost(message, RequestFailures.typed(failure));
+                        lost(message, OpenRequest.failure(failure));
                     } else {
                         publish(message, done);
                     }
@@ -210,7 +210,7 @@ final class TopicTrigger implements BatchedListener {
                     .whenComplete(
                             (receipt, failure) -> {
                                 if (failure != null) {
-                                    lost(message, RequestFailures.typed(failure));
+                                    lost(message, OpenRequest.failure(failure));
                                 }
                             });
         }
@@ -237,7 +237,7 @@ final class TopicTrigger implements BatchedListener {
         stored.whenComplete(
                 (id, failure) -> {
                     if (failure != null) {
-                        submitFailed(message, tries, RequestFailures.typed(failure));
+                        submitFailed(message, tries, OpenRequest.failure(failure));
                     }
                 });
     }
