@@ -8,15 +8,18 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.engine.rpc.RpcProbe;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.RequestForm;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -76,5 +79,16 @@ class EventsInArgumentsTest {
         byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
         RpcRequest read = RequestForm.request(Fields.of(Json.parse(sent)));
         assertThat(Json.parse(fixture.run(read).result("a").payload().bytes())).isEqualTo(map);
+    }
+
+    @Test
+    void explainNamesTheWaitingCommand() {
+        CallNode node = new CallNode(new MemoryStore(), true);
+        node.rpc.executeAsync(RpcRequest.of(Command.of("a", "mpreg.echo", Ref.event("orders.*"))));
+        assertThat(node.router.explain(TopicName.of("orders.x"), Optional.empty()).receivers())
+                .singleElement()
+                .asString()
+                .containsIgnoringCase("rpc")
+                .contains("command 'a' waits for it");
     }
 }
