@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acknowledgements of one consumer. Those that its listener makes while more deliveries wait
- * for it go to the node together: when nothing waits any more, when they are many, or shortly after
- * the first of them at the latest, however long the listener takes.
+ * Batches the acknowledgements that a consumer's listener makes while more deliveries wait for it.
+ * A batch is sent when no delivery waits, when it is full, or at the latest shortly after its first
+ * acknowledgement, however long the listener takes.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -24,7 +24,7 @@ final class Acks {
 
     private final Connection connection;
 
-    /** The thread that calls the listener at the moment. */
+    /** The thread that is calling the listener. */
     private volatile @Nullable Thread listening;
 
     // Guarded by this.
@@ -35,12 +35,12 @@ final class Acks {
         this.connection = connection;
     }
 
-    /** The calling thread calls the listener now. */
+    /** Marks the calling thread as the listener's thread. */
     void listening() {
         listening = Thread.currentThread();
     }
 
-    /** Whether what the calling thread acknowledges goes together with more. */
+    /** Returns whether acknowledgements of the calling thread are batched. */
     boolean gathers() {
         return listening == Thread.currentThread() && connection.knows(Feature.ACKS);
     }
@@ -48,7 +48,7 @@ final class Acks {
     /**
      * Acknowledges a delivery.
      *
-     * @param link the link that brought it
+     * @param link the epoch of the link on which it arrived
      */
     CompletionStage<Boolean> add(String delivery, long link) {
         CompletableFuture<Boolean> outcome = new CompletableFuture<>();
@@ -84,13 +84,13 @@ final class Acks {
         flush();
     }
 
-    /** The listener has nothing more to do at present. */
+    /** Sends the batch because the listener has run out of deliveries or gives up its thread. */
     void rest() {
         listening = null;
         flush();
     }
 
-    /** Sends what has gathered. */
+    /** Sends the current batch. */
     void flush() {
         Batch batch;
         synchronized (this) {
@@ -115,7 +115,7 @@ final class Acks {
                 .whenComplete(batch::settle);
     }
 
-    /** What goes together. */
+    /** The acknowledgements of one request. */
     private static final class Batch {
 
         private final long link;
@@ -131,7 +131,7 @@ final class Acks {
                 if (failure != null) {
                     outcomes.get(i).completeExceptionally(Failures.unwrapped(failure));
                 } else {
-                    // Without it there was an answer of another form, which nobody asked for.
+                    // Null means that the reply came in an unexpected form.
                     outcomes.get(i).complete(failed != null && !failed.get(i));
                 }
             }

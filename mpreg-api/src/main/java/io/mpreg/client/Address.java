@@ -6,17 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Host and port of a URL. {@link URI} has none where the name of a host has an underscore, as those
- * of containers may.
+ * Host and port of a URL. {@link URI} does not parse host names with an underscore, which
+ * containers may have.
  *
- * @param host a name, or an address; of IPv6 in brackets
+ * @param host a name or an IP address, IPv6 in brackets
  * @param port -1 if none is given
  */
 record Address(String host, int port) {
 
     private static final Pattern LOOSE = Pattern.compile("([\\w.~-]+)(?::(\\d{1,5}))?");
 
-    /** The address in a URL; empty if it has none. */
+    /** Returns the address in a URL, or empty if it has none. */
     static Optional<Address> of(URI url) {
         if (url.getHost() != null) {
             return Optional.of(new Address(url.getHost(), url.getPort()));
@@ -31,7 +31,7 @@ record Address(String host, int port) {
                 : Optional.empty();
     }
 
-    /** The name or address as a resolver takes it. */
+    /** Returns the host without brackets, for the resolver. */
     String bare() {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }

@@ -23,7 +23,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings what comes over one link to who waits for it.
+ * Decodes the frames of one link, and passes replies to their requests and pushes to the push
+ * handler.
  *
  * <p><b>Threads.</b> One frame at a time.
  */
@@ -31,7 +32,7 @@ final class Arrivals {
 
     private static final System.Logger LOG = System.getLogger(Arrivals.class.getName());
 
-    /** A payload of 64 MiB, and what stands around it. */
+    /** A payload of 64 MiB plus its envelope. */
     private static final long MOST_IN_PARTS = 96L << 20;
 
     private final Pending pending;
@@ -43,16 +44,18 @@ final class Arrivals {
     private final Assembly parts = new Assembly(MOST_IN_PARTS);
     private final Texts texts = new Texts();
 
-    /** Replies of the frame under way that are to be shown. */
+    /** Replies of the current frame that a callback thread has to complete. */
     private @Nullable Receipts receipts;
 
     private final PublishForm.Receipts receipt = this::published;
 
-    /** How many receipts of the run under way found their requests. */
+    /** Number of receipts in the current run that matched a pending request. */
     private int taken;
 
     /**
-     * @param isOpen whether pushes still count
+     * Creates the dispatcher of a link.
+     *
+     * @param isOpen false once pushes are to be ignored
      */
     Arrivals(Pending pending, Pushes pushes, Shift shift, String target, BooleanSupplier isOpen) {
         this.pending = pending;
@@ -62,7 +65,7 @@ final class Arrivals {
         this.isOpen = isOpen;
     }
 
-    /** Takes an object, or an array of them. */
+    /** Handles a JSON frame: one object or an array of objects. */
     void frame(byte[] utf8) {
         text(utf8);
         show();
@@ -83,7 +86,9 @@ final class Arrivals {
         }
     }
 
-    /* One of those among which one cannot be read; who waits for that one learns it. */
+    /*
+     * Handles one element of an unreadable frame. An unreadable reply fails only its own request.
+     */
     private void piece(byte[] utf8) {
         try {
             one(Json.message(utf8));
@@ -97,7 +102,7 @@ final class Arrivals {
         }
     }
 
-    /** Takes a frame of the compact form. */
+    /** Handles a binary frame. */
     void binary(byte[] array, int from, int to) {
         List<Bundle> messages = new ArrayList<>(0);
         try {
@@ -167,7 +172,9 @@ final class Arrivals {
         last.messages().add(shared.message());
     }
 
-    /* What came in one frame goes to a thread for callbacks in one go. */
+    /*
+     * Completes all replies of a frame in one callback.
+     */
     private void show() {
         Receipts come = receipts;
         if (come == null) {
@@ -242,7 +249,9 @@ final class Arrivals {
         }
     }
 
-    /* Messages keep their place among other pushes. */
+    /*
+     * Called before any other push, so that pushes keep their order.
+     */
     private void brought(List<Bundle> messages) {
         if (messages.isEmpty()) {
             return;

@@ -3,7 +3,7 @@ package io.mpreg.client;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Waits that double up to a longest one, each shortened at random. <b>Not</b> thread-safe. */
+/** Exponential backoff up to a maximum, each delay shortened at random. Not thread-safe. */
 final class Backoff {
 
     private final Duration first;

@@ -3,7 +3,7 @@ package io.mpreg.client;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Frames through a bridge; an empty one is the end. */
+/** A link over the in-process bridge. An empty frame closes it. */
 final class BridgeLink implements Link {
 
     private static final byte[] END = {};
@@ -20,7 +20,7 @@ final class BridgeLink implements Link {
         outbound = node;
     }
 
-    /** Takes what the node sends, on the node's thread. */
+    /** Receives a frame on the node's thread. */
     void inbound(byte[] frame) {
         if (frame.length > 0) {
             inbound.frame(frame);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Messages that came one behind the other for the same subscriptions.
+ * Consecutive messages for the same subscriptions.
  *
  * <p><b>Threads.</b> Filled by one thread, then only read.
  */
@@ -15,9 +15,7 @@ final class Bundle {
     private final List<String> subscriptions;
     private final List<Message<Payload>> messages = new ArrayList<>();
 
-    /**
-     * @param subscriptions the ids of those whose messages these are
-     */
+    /** Creates an empty batch for the given subscription ids. */
     Bundle(List<String> subscriptions) {
         this.subscriptions = subscriptions;
     }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads what a node says of a region after it was compared. */
+/** Decodes the reply to {@code cache.check}. */
 final class Checks {
 
     private Checks() {}

@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How a client treats its connection.
+ * The settings of a client's connection.
  *
  * @param application the name of the application, for the node's monitor
- * @param timeout how long a request may take
- * @param patience how long a request waits for a connection
- * @param openRequests how many requests may wait for replies
- * @param window how many messages of a subscription may wait in the client
+ * @param timeout the request timeout
+ * @param patience the time that a request waits for a connection
+ * @param openRequests the limit of requests in flight
+ * @param window the initial credit of a subscription, in messages
  * @param heartbeat the time between two pings
- * @param missedBeats after how many unanswered pings the connection is given up
- * @param packFrom from how many bytes on messages are packed, in both directions; 0 for none
+ * @param missedBeats the number of unanswered pings after which the link is closed
+ * @param packFrom the size in bytes from which messages are compressed, in both directions; 0 for
+ *     never
  */
 record ClientSettings(
         String application,

@@ -12,46 +12,46 @@ import java.util.concurrent.Executor;
  */
 public interface ClientThreads extends AutoCloseable {
 
-    /** Where listeners, functions and continuations of the application run. */
+    /** Returns the executor for the application's listeners, functions and continuations. */
     Executor callbacks();
 
     /**
-     * Runs a short action later.
+     * Runs a short action after a delay.
      *
-     * @return takes the action back
+     * @return a handle that cancels the action
      */
     Runnable after(Duration delay, Runnable action);
 
     /**
-     * Runs what lasts as long as a connection, on a thread of its own.
+     * Runs a connection's I/O loop on a thread of its own.
      *
-     * @return false if there is no such thread to have; nothing runs then
+     * @return false if no such thread is available; the work does not run then
      */
     default boolean dedicate(Runnable work) {
         return false;
     }
 
     /**
-     * Whether short callbacks may run on the thread of a connection as well, because they need
-     * nothing that only threads for callbacks have.
+     * Returns whether short callbacks may run on a connection's thread, because they need no
+     * context that only callback threads have.
      */
     default boolean sharesConnections() {
         return false;
     }
 
-    /** Milliseconds since some fixed moment. */
+    /** Returns the monotonic clock in milliseconds. */
     long millis();
 
-    /** Nanoseconds since some fixed moment, as finely as the clock allows. */
+    /** Returns the monotonic clock in nanoseconds, at the best resolution available. */
     default long nanos() {
         return Duration.ofMillis(millis()).toNanos();
     }
 
-    /** Ends what this owns; callbacks that run are not waited for. */
+    /** Stops the threads that this object owns, without waiting for running callbacks. */
     @Override
     void close();
 
-    /** Daemon threads that end with the client. */
+    /** Creates daemon threads that end with the client. */
     static ClientThreads own() {
         return new OwnThreads();
     }

@@ -9,14 +9,17 @@ import io.mpreg.wire.bin.QueueForm;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Replies that came in a compact form, and were brought to a thread for callbacks with others. */
+/**
+ * Decodes binary replies and wraps them as {@link Fields}, so that they take the same path as JSON
+ * replies.
+ */
 final class Compacted {
 
     private static final String VALUE = "compacted";
 
     private Compacted() {}
 
-    /** What a reply says, after its id. */
+    /** Reads the body of a reply, after its id. */
     static Object read(int type, BinaryReader in) {
         return switch (type) {
             case MessageType.PUBLISHED -> PublishForm.receipt(in);
@@ -31,7 +34,7 @@ final class Compacted {
         return new Fields(Map.of("op", "ok", VALUE, value));
     }
 
-    /** The value of such a reply; null if it is none. */
+    /** Returns the wrapped value, or null if the reply has none of this type. */
     static <T> @Nullable T value(Fields reply, Class<T> type) {
         Object value = reply.fields().get(VALUE);
         return type.isInstance(value) ? type.cast(value) : null;

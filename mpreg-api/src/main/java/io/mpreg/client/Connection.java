@@ -16,11 +16,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests and replies over one link at a time; when the link breaks the next one is opened, and
- * what was registered is put in place again.
+ * Requests and replies over one link at a time. When the link breaks, the connection opens a new
+ * one and restores all registrations.
  *
- * <p>A request that finds no link waits for one a bounded time. One that was under way when its
- * link broke fails: it may have been carried out.
+ * <p>Without a link, a request waits for one for a limited time. A request in flight fails when its
+ * link breaks, because the node may have carried it out.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -43,12 +43,12 @@ final class Connection implements AutoCloseable {
     private volatile long epoch;
     private @Nullable Attempt current;
 
-    /** The current one while it is for everyone. */
+    /** The current attempt, once it is ready for the application's requests. */
     private volatile @Nullable Attempt usable;
 
     private Runnable retry = () -> {};
 
-    /** Why there is no link. */
+    /** The reason for having no link. */
     private volatile MpregException trouble = Failures.unavailable("it has not answered yet");
 
     Connection(Connector connector, ClientSettings settings, ClientThreads threads) {
@@ -60,7 +60,7 @@ final class Connection implements AutoCloseable {
         this.backoff = new Backoff(settings.firstRetry(), settings.longestRetry());
     }
 
-    /** Begins to connect. */
+    /** Starts connecting. */
     void start(Pushes target) {
         pushes = target;
         connect();
@@ -82,13 +82,13 @@ final class Connection implements AutoCloseable {
         return threads;
     }
 
-    /** Whether the node at the other end of the present link knows something beyond the basics. */
+    /** Returns whether the node on the current link supports an optional feature. */
     boolean knows(String feature) {
         Attempt attempt = usable;
         return attempt != null && attempt.terms.features().contains(feature);
     }
 
-    /** Counts the links; what one link told means nothing on the next. */
+    /** Returns the number of the current link. Ids received on one link are invalid on the next. */
     long epoch() {
         return epoch;
     }
@@ -101,12 +101,15 @@ final class Connection implements AutoCloseable {
         news.observe(observer);
     }
 
-    /** What is put in place again over links until it is forgotten. */
+    /** Returns the registrations that are restored on each new link. */
     Kept kept() {
         return kept;
     }
 
-    /** Completes on the receiving thread; continuations of applications belong elsewhere. */
+    /**
+     * Sends a request. The stage completes on the reader thread, so do not give it to an
+     * application.
+     */
     CompletionStage<Fields> request(Request request) {
         return request(request, settings.timeout());
     }
@@ -118,14 +121,14 @@ final class Connection implements AutoCloseable {
     }
 
     /**
-     * Completes with what is made of the reply, on a thread for callbacks, or at once if the
-     * request is refused.
+     * Sends a request and maps its reply. The stage completes as a callback under the caller's
+     * correlation id, or at once if the client refuses the request.
      */
     <T> CompletionStage<T> ask(Request request, Function<Fields, T> made) {
         return ask(request, settings.timeout(), made);
     }
 
-    /** The same with a time of its own. */
+    /** Like {@link #ask(Request, Function)}, with a timeout of its own. */
     <T> CompletionStage<T> ask(Request request, Duration timeout, Function<Fields, T> made) {
         return begun(
                 request, timeout, new Reply.Made<>(this, reply -> made.apply(Reply.fields(reply))));
@@ -137,11 +140,11 @@ final class Connection implements AutoCloseable {
     }
 
     /**
-     * Says something that has no reply, unless the link that it is for has gone.
+     * Sends a message that has no reply, unless its link has closed.
      *
-     * @param since which one that is, as {@link #epoch} counts them
-     * @param alone whether more to send along with it is not to be expected
-     * @throws MpregException if the link takes no more
+     * @param since the {@link #epoch} of the link
+     * @param alone true if no further message is expected soon
+     * @throws MpregException if the link refuses the message
      */
     void tell(long since, Request message, boolean alone) {
         Attempt attempt = usable;
@@ -150,7 +153,9 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /* What stands against it; null if the reply will come. */
+    /*
+     * Returns the refusal, or null if the request was accepted.
+     */
     private @Nullable MpregException begin(Request request, Duration timeout, Reply reply) {
         if (state == ConnectionState.CLOSED) {
             return Failures.unavailable("the client to " + connector.target() + " is closed");
@@ -173,7 +178,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** Runs a callback on a thread for callbacks, or on the receiving one if it is quick. */
+    /** Runs a callback on a callback thread, or on the reader thread if it is quick. */
     void run(Runnable action, Quickness quickness) {
         Attempt attempt = usable;
         if (attempt != null) {
@@ -183,7 +188,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** The calling thread is about to wait for a reply. */
+    /** Signals that the calling thread is about to wait for a reply. */
     void blocks() {
         Attempt attempt = usable;
         if (attempt != null) {
@@ -191,14 +196,16 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /* Whether it is for a link that has gone, not for one that is not for everyone yet. */
+    /*
+     * Returns whether the request is bound to a closed link, as opposed to one that is not ready yet.
+     */
     private boolean isTooLate(Request request) {
         synchronized (lock) {
             return current == null ? request.isBound() : !request.isFor(current.number);
         }
     }
 
-    /** Gives the present link up, as if it had broken. */
+    /** Closes the current link as if it had broken. */
     void giveUp() {
         Attempt attempt = usable;
         if (attempt != null) {
@@ -206,7 +213,9 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** A request on a link that is not for everyone yet, to put something in place again. */
+    /**
+     * Sends a request that restores a registration, before the link is ready for other requests.
+     */
     CompletionStage<Fields> first(Request request) {
         Attempt attempt;
         synchronized (lock) {
@@ -217,7 +226,7 @@ final class Connection implements AutoCloseable {
                 : attempt.direct(request);
     }
 
-    /** A link may have come, or the client have gone, while the request was being parked. */
+    /** A link may have opened, or the client closed, while the request was being parked. */
     private void recheck(Pending.Entry entry) {
         Attempt attempt = usable;
         if (attempt != null) {
@@ -256,7 +265,7 @@ final class Connection implements AutoCloseable {
                 });
     }
 
-    /** Whoever waits need not go on waiting for a node that does not let this client in. */
+    /** Fails waiting requests at once if waiting cannot help, as with wrong credentials. */
     private void refused(MpregException why) {
         if (why.code() != ErrorCode.UNAVAILABLE && why.code() != ErrorCode.INTERNAL) {
             pending.all().forEach(entry -> entry.fail(why));
@@ -283,7 +292,7 @@ final class Connection implements AutoCloseable {
         pending.all().forEach(entry -> entry.fail(Failures.unavailable("the client is closed")));
     }
 
-    /** One link, from the first try to open it. */
+    /** The life of one link, from the attempt to open it. */
     private final class Attempt implements Link.Inbound {
 
         private final long number;
@@ -300,7 +309,7 @@ final class Connection implements AutoCloseable {
                         () -> direct(Request.op("ping")),
                         this::end);
 
-        /** The node and its clients look after each other at the same pace. */
+        /** The heartbeat interval, which the client adopts from the node. */
         private volatile Duration pace = settings.heartbeat();
 
         private volatile Terms terms = Terms.NONE;
@@ -351,7 +360,7 @@ final class Connection implements AutoCloseable {
                     return;
                 }
                 state = ConnectionState.CONNECTED;
-                // Within the lock, so that what is told keeps the order in which it happened.
+                // Under the lock, so that observers see the changes in order.
                 news.changed(ConnectionState.CONNECTED);
                 usable = this;
                 backoff.reset();
@@ -362,7 +371,7 @@ final class Connection implements AutoCloseable {
             }
         }
 
-        /** A request of the connection itself, before others may use the link. */
+        /** Sends a request of the connection itself, even if the link is not ready. */
         private CompletionStage<Fields> direct(Request request) {
             Reply.Whole reply = new Reply.Whole(Connection.this::blocks);
             sendOnce(pending.addAlways(request, settings.timeout(), reply));

@@ -1,14 +1,14 @@
 package io.mpreg.client;
 
 /**
- * Whether a client has its node.
+ * The state of a client's connection.
  *
  * @since 0.1
  */
 public enum ConnectionState {
-    /** Not yet, or not any more; the client keeps trying. */
+    /** Not connected yet, or no longer; the client keeps trying. */
     CONNECTING,
-    /** It has, and everything that was registered is in place. */
+    /** Connected, with all registrations restored. */
     CONNECTED,
     /** The client is closed. */
     CLOSED

@@ -6,11 +6,11 @@ import java.util.concurrent.CompletionStage;
 /** Opens links to a node, one after the other. */
 interface Connector {
 
-    /** Opens a link; fails when the node cannot be reached this way now. */
+    /** Opens a link. The stage fails if the node cannot be reached. */
     CompletionStage<Link> open(Link.Inbound inbound);
 
     Attachment attachment();
 
-    /** Where it connects to, for people. */
+    /** Returns the destination, for logs and error texts. */
     String target();
 }

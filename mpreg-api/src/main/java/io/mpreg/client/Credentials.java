@@ -5,10 +5,10 @@ import java.util.Base64;
 import java.util.function.Supplier;
 
 /**
- * What a client shows to be let in, asked for at every connection: so what expires or is exchanged
- * may change while the client lives.
+ * The credentials of a client. They are requested for every connection, so they may expire and
+ * change while the client lives.
  *
- * <p><b>Threads.</b> Called by one thread at a time, which must not wait long.
+ * <p><b>Threads.</b> Called by one thread at a time; must not block for long.
  *
  * <p><b>Failure.</b> An {@link io.mpreg.api.MpregException} fails that connection; the client tries
  * again.
@@ -18,10 +18,10 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface Credentials {
 
-    /** The {@code Authorization} header of the next handshake. */
+    /** Returns the {@code Authorization} header of the next handshake. */
     String header();
 
-    /** A name and a password. */
+    /** Returns credentials for HTTP Basic authentication. */
     static Credentials basic(String user, Supplier<String> password) {
         return () -> {
             String pair = user + ":" + password.get();
@@ -30,7 +30,7 @@ public interface Credentials {
         };
     }
 
-    /** A token. */
+    /** Returns credentials that send a bearer token. */
     static Credentials bearer(Supplier<String> token) {
         return () -> "Bearer " + token.get();
     }

@@ -11,12 +11,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
-/** The failures of a client, as the types that its callers know. */
+/** Creates the exceptions that callers of a client see. */
 final class Failures {
 
     private Failures() {}
 
-    /** The failure that an {@code error} frame tells. */
+    /** Decodes an {@code error} frame. */
     static MpregException of(Fields error) {
         String id = error.text("code", "");
         Map<String, Object> details = new HashMap<>();
@@ -38,7 +38,7 @@ final class Failures {
                 : MpregException.of(code, id + ": " + message, details);
     }
 
-    /** The node does not know who this is. */
+    /** Returns the failure for missing or wrong credentials. */
     static MpregException notAuthenticated(URI url, boolean hasCredentials) {
         return MpregException.of(
                 ErrorCode.NOT_AUTHENTICATED,
@@ -50,7 +50,7 @@ final class Failures {
                                         + " mpreg.client.token-file"));
     }
 
-    /** The node has answered with something that is no reply. */
+    /** Returns the failure for a reply that cannot be decoded. */
     static MpregException unreadable(RuntimeException why) {
         return MpregException.of(
                 ErrorCode.PROTOCOL,
@@ -67,7 +67,7 @@ final class Failures {
         return MpregException.of(ErrorCode.UNAVAILABLE, what, Map.of(), cause);
     }
 
-    /** The failure inside what stages wrap it in. */
+    /** Unwraps the failure of a stage. An unknown exception becomes an internal error. */
     static MpregException unwrapped(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -80,7 +80,7 @@ final class Failures {
                         ErrorCode.INTERNAL, "the client failed: " + cause, Map.of(), cause);
     }
 
-    /** Waits for a stage that ends by itself. */
+    /** Waits for a stage that has its own timeout. */
     static <T> T await(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().get();
@@ -93,10 +93,10 @@ final class Failures {
         }
     }
 
-    /** The same failure, whose trace shows where the caller waited. */
+    /** Adds the caller's stack trace to a failure. */
     static MpregException shown(MpregException failure) {
         if (failure.getStackTrace().length == 0) {
-            // It stands for many and cannot hold anything of its own.
+            // A failure without a stack trace is shared, so it is copied.
             return MpregException.of(
                     failure.code(),
                     String.valueOf(failure.getMessage()),
@@ -107,7 +107,7 @@ final class Failures {
         return failure;
     }
 
-    /** Shows, in a trace that began on another thread, who waited. */
+    /** The stack trace of the waiting caller, attached to a failure from another thread. */
     static final class CallSite extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

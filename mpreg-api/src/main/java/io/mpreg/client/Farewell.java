@@ -6,7 +6,7 @@ import io.mpreg.wire.Fields;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Tells a node that something of the client's has ended. */
+/** Notifies the node that a subscription, consumer or provider has closed. */
 final class Farewell {
 
     private static final System.Logger LOG = System.getLogger(Farewell.class.getName());
@@ -15,11 +15,11 @@ final class Farewell {
     private Farewell() {}
 
     /**
-     * Says so and waits for the answer. Without a connection the node knows already. A node that
-     * does not answer soon is not there any more: the link is given up, so that the next farewell
-     * waits for nothing.
+     * Sends the request and waits for the reply. Without a connection there is nothing to
+     * unregister. If the node does not reply soon, the link is closed, so that further calls do not
+     * wait as well.
      *
-     * @return the answer, if there was one
+     * @return the reply, if one came
      */
     static Optional<Fields> say(Connection connection, Request request) {
         if (connection.state() != ConnectionState.CONNECTED) {

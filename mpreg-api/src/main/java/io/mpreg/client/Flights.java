@@ -9,9 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Loads of cache entries under way: of those who miss a key at the same time one loads, the others
- * get its value. Who misses it after it was written or invalidated belongs to another generation
- * and loads anew.
+ * Cache loads in flight. Of the callers that miss a key at the same time, one loads and the others
+ * get its value. A miss after a write or invalidation belongs to a new generation and loads again.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. A loader that asks for its own key
  * loads again.
@@ -21,9 +20,9 @@ final class Flights {
     private final Map<Key, Flight> flights = new ConcurrentHashMap<>();
 
     /**
-     * The value of a key.
+     * Loads a key, or waits for the load in flight.
      *
-     * @param generation the same for those who can share one
+     * @param generation equal for callers that may share a value
      */
     Payload join(String region, String key, String generation, Callable<Payload> load) {
         Key place = new Key(region, key, generation);

@@ -13,10 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames that a link is to write: those that are full, and one that takes more messages.
+ * The outgoing frames of a socket link: the full frames, and one that is being filled.
  *
- * <p><b>Threads.</b> Guarded by the link's lock, but for the frame under way, which belongs to the
- * one who writes.
+ * <p><b>Threads.</b> Guarded by the link's lock, except for the frame in flight, which belongs to
+ * the writing thread.
  */
 final class FrameQueue {
 
@@ -31,13 +31,15 @@ final class FrameQueue {
     private BinaryWriter filling = fresh();
     private long bytes;
 
-    // Of the one who writes.
+    // Confined to the writing thread.
     private @Nullable Frame sealing;
     private @Nullable ByteBuffer underWay;
     private long written;
 
     /**
-     * @param binary whether messages are in compact form; else each is a text
+     * Creates an empty queue.
+     *
+     * @param binary true for the binary form, false for one text frame per message
      */
     FrameQueue(boolean binary) {
         this.binary = binary;
@@ -45,7 +47,7 @@ final class FrameQueue {
 
     private record Frame(int opcode, BinaryWriter body) {}
 
-    /** How many bytes wait. */
+    /** Returns the number of queued bytes. */
     long bytes() {
         return bytes + filling.size();
     }
@@ -54,7 +56,7 @@ final class FrameQueue {
         return !full.isEmpty() || !filling.isEmpty();
     }
 
-    /** Adds a message as the link's form has it. */
+    /** Adds a message that is already encoded. */
     void add(byte[] message) {
         if (binary) {
             int before = filling.size();
@@ -65,7 +67,7 @@ final class FrameQueue {
         }
     }
 
-    /** Adds a request as an object. */
+    /** Adds a request as JSON. */
     void addJson(Request request, byte[] object, long id) {
         if (binary) {
             int before = filling.size();
@@ -76,7 +78,7 @@ final class FrameQueue {
         }
     }
 
-    /** Adds a request that has a compact form. */
+    /** Adds a request in its binary form. */
     void add(Request request, long id) {
         int before = filling.size();
         write(request, id, before);
@@ -85,7 +87,7 @@ final class FrameQueue {
             dressed(request, request.toBinary(id), id);
         } else if (filling.size() > BATCH_BYTES) {
             if (before > EMPTY) {
-                // It may refer to one that stays behind, so it is written anew.
+                // Encode it again: it may refer to a message in the previous frame.
                 filling.cut(before);
                 close();
                 write(request, id, filling.size());
@@ -113,7 +115,9 @@ final class FrameQueue {
         }
     }
 
-    /* What is too long for a frame goes in parts, a frame for each. */
+    /*
+     * A long message is sent in parts, one frame for each.
+     */
     private void dressed(Request request, byte[] message, long id) {
         List<byte[]> dressed = request.dressed(message, id);
         if (dressed.size() == 1 && dressed.get(0).length <= BATCH_BYTES) {
@@ -132,7 +136,9 @@ final class FrameQueue {
         }
     }
 
-    /* A frame has at most its bytes, or one message. */
+    /*
+     * A frame exceeds the batch size only if it holds a single message.
+     */
     private void added(int before) {
         if (filling.size() <= BATCH_BYTES) {
             return;
@@ -186,7 +192,7 @@ final class FrameQueue {
         lone(Opcode.CLOSE, new CloseFrame(code, "").encode());
     }
 
-    /** Answers a ping; before everything else. */
+    /** Queues a pong ahead of all other frames. */
     void addPong(byte[] payload) {
         bytes += payload.length;
         full.addFirst(new Frame(Opcode.PONG, body(payload)));
@@ -205,7 +211,7 @@ final class FrameQueue {
         return true;
     }
 
-    /** Makes the frame that was taken ready; outside of the lock. */
+    /** Masks the frame taken by {@link #next} and adds its head. Called outside the lock. */
     void seal() {
         Frame frame = sealing;
         if (frame != null) {
@@ -217,12 +223,12 @@ final class FrameQueue {
         return underWay != null;
     }
 
-    /** How many bytes the channel has taken. */
+    /** Returns the total bytes written to the channel. */
     long written() {
         return written;
     }
 
-    /** Writes as much of the frame under way as the channel takes. */
+    /** Writes as much of the frame in flight as the channel accepts. */
     void writeTo(WritableByteChannel channel) throws IOException {
         ByteBuffer rest = underWay;
         if (rest != null) {
@@ -233,7 +239,7 @@ final class FrameQueue {
         }
     }
 
-    /** The frame that was written may be used again. */
+    /** Keeps the buffer of the written frame for reuse. */
     void recycle() {
         Frame frame = sealing;
         if (frame != null

@@ -42,7 +42,7 @@ final class FrameReader {
     /** Receiver of messages and pings. */
     interface Sink {
 
-        /** A binary message, in an array that changes when this returns. */
+        /** Receives a binary message. The array is reused after the call. */
         void binary(byte[] array, int from, int to);
 
         void text(byte[] utf8);
@@ -55,7 +55,7 @@ final class FrameReader {
         return closing;
     }
 
-    /** The reason why nothing more comes, for people. */
+    /** Returns the reason for the end of input, for logs and error texts. */
     String endReason() {
         CloseFrame frame = closing;
         return frame == null
@@ -65,7 +65,7 @@ final class FrameReader {
                         + (frame.reason().isEmpty() ? "" : ": " + frame.reason());
     }
 
-    /** Takes the bytes that the server sent right behind its handshake. */
+    /** Processes the bytes that arrived with the handshake response. */
     void begin(byte[] early) throws IOException {
         if (early.length > array.length) {
             throw new ProtocolViolation(
@@ -77,9 +77,9 @@ final class FrameReader {
     }
 
     /**
-     * Reads as much as the channel has.
+     * Reads all available bytes.
      *
-     * @return false if nothing more comes
+     * @return false at the end of input
      */
     boolean read(ReadableByteChannel channel) throws IOException {
         int room;
@@ -100,12 +100,12 @@ final class FrameReader {
         return true;
     }
 
-    /** The number of bytes that the last read brought. */
+    /** Returns the size of the last read in bytes. */
     long lastBytes() {
         return lastBytes;
     }
 
-    /** True while the end of a frame, or of a message, is still to come. */
+    /** Returns whether a frame or message is incomplete. */
     boolean isWithinMessage() {
         return from < to || head.isWithinMessage();
     }
@@ -194,6 +194,6 @@ final class FrameReader {
         } else if (opcode == Opcode.CLOSE) {
             closing = CloseFrame.decode(payload);
         }
-        // A pong that no ping asked for is only a sign of life.
+        // Unsolicited pongs are ignored.
     }
 }

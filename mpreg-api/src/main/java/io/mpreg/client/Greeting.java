@@ -5,15 +5,15 @@ import io.mpreg.wire.Fields;
 import java.time.Duration;
 
 /**
- * What a node says of itself.
+ * The node's reply to {@code hello}.
  *
- * @param node who it is
- * @param heartbeat at which pace it and its clients look after each other
- * @param terms what is agreed upon for the link
+ * @param node the node's identity
+ * @param heartbeat the heartbeat interval of both sides
+ * @param terms the negotiated features and limits
  */
 record Greeting(NodeInfo node, Duration heartbeat, Terms terms) {
 
-    /** The node before it has said who it is. */
+    /** The placeholder until the first reply. */
     static final NodeInfo UNKNOWN = new NodeInfo("unknown", "unknown", "unknown");
 
     static Greeting of(Fields hello, Duration heartbeat, int packFrom) {

@@ -4,7 +4,7 @@ import io.mpreg.api.MpregException;
 import java.time.Duration;
 
 /**
- * Asks the node for a sign of life at a pace, and gives the link up when none comes.
+ * Pings the node at an interval, and closes the link if the node stays silent.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -22,10 +22,12 @@ final class Heartbeat {
     private volatile Runnable next = () -> {};
 
     /**
-     * @param most how many questions may go without a sign of life
-     * @param target whose signs they are, for the log
-     * @param ask asks for one
-     * @param giveUp is called once, when too many questions had no answer
+     * Creates a heartbeat that is not started yet.
+     *
+     * @param most the limit of unanswered pings
+     * @param target the node, for the log
+     * @param ask sends a ping
+     * @param giveUp called once, when the limit is reached
      */
     Heartbeat(ClientThreads threads, int most, String target, Runnable ask, Runnable giveUp) {
         this.threads = threads;
@@ -35,7 +37,6 @@ final class Heartbeat {
         this.giveUp = giveUp;
     }
 
-    /** Begins to ask. */
     void start(Duration pace) {
         next = threads.after(pace, () -> beat(pace));
         if (over) {
@@ -65,14 +66,13 @@ final class Heartbeat {
         start(pace);
     }
 
-    /** Something has come. */
+    /** Records that a frame has arrived. */
     void heard() {
         if (missed != 0) {
             missed = 0;
         }
     }
 
-    /** Asks no more. */
     void stop() {
         over = true;
         next.run();

@@ -4,12 +4,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Ids that the client gives to what it registers; unique on its connection. */
+/** Generates ids for registrations, unique within a client. */
 final class Ids {
 
     private final AtomicLong made = new AtomicLong();
 
-    /** One that no other client has given, for what a node remembers beyond a connection. */
+    /**
+     * Returns the wanted id or a globally unique one, for registrations that outlive a connection.
+     */
     String unique(Optional<String> wanted, String prefix) {
         return wanted.orElseGet(() -> prefix + '-' + UUID.randomUUID());
     }

@@ -55,12 +55,12 @@ final class Invocation implements RpcContext {
         this.deadline = connection.threads().millis() + invoked.deadlineMs();
     }
 
-    /** One that came in compact form, and is answered in it. */
+    /** Creates an invocation that arrived in binary form and replies in it. */
     static Invocation of(InvokeForm.Invoked invoked, ValueCodec codec, Connection connection) {
         return new Invocation(invoked, id(invoked.number()), true, codec, connection);
     }
 
-    /** One that came as an object. */
+    /** Creates an invocation that arrived as JSON. */
     static Invocation of(Fields push, ValueCodec codec, Connection connection) {
         String id = push.text("invocation");
         InvokeForm.Invoked invoked =
@@ -80,7 +80,7 @@ final class Invocation implements RpcContext {
         return new Invocation(invoked, id, false, codec, connection);
     }
 
-    /** The id of an invocation as objects have it. */
+    /** Returns an invocation's id as it appears in JSON. */
     static String id(long number) {
         return Long.toString(number, Character.MAX_RADIX);
     }
@@ -100,9 +100,9 @@ final class Invocation implements RpcContext {
     }
 
     /**
-     * Answers with a value.
+     * Returns a value to the caller.
      *
-     * @param alone whether more to answer along with it is not to be expected
+     * @param alone true if no further reply is expected soon
      */
     void succeed(@Nullable Object value, boolean alone) {
         Payload payload = codec.encode(value);
@@ -160,7 +160,9 @@ final class Invocation implements RpcContext {
         }
     }
 
-    /* Who called is told why there is no value instead. */
+    /*
+     * Sends the caller an error in place of a value that is too large.
+     */
     private void tooLong(MpregException failure) {
         if (failure.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
             fail(String.valueOf(failure.getMessage()));

@@ -3,9 +3,9 @@ package io.mpreg.client;
 import io.mpreg.wire.bin.MessageType;
 import java.io.ByteArrayOutputStream;
 
-/** How several messages become one frame. */
+/** The formats for joining several messages into one frame. */
 enum Join {
-    /** A lone object as it is, several as an array. */
+    /** A single object as it is, several as an array. */
     JSON {
         @Override
         byte[] lone(byte[] message) {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a client has in place at its node, in the order in which it came.
+ * The subscriptions, consumers and providers of a client, in the order of registration.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -17,7 +17,6 @@ final class Kept {
 
     private final Set<Restorable> all = new LinkedHashSet<>();
 
-    /** Keeps it until it is forgotten. */
     synchronized void keep(Restorable restorable) {
         all.add(restorable);
     }
@@ -31,10 +30,10 @@ final class Kept {
     }
 
     /**
-     * Puts everything in place again; what cannot be is logged.
+     * Registers everything on a new link, and logs failures.
      *
-     * @param target where, for people
-     * @return completes when all of it was tried
+     * @param target the node, for the log
+     * @return a stage that completes when all registrations have been tried
      */
     CompletionStage<?> restoreAll(String target) {
         return CompletableFuture.allOf(

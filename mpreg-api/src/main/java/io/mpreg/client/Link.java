@@ -3,30 +3,29 @@ package io.mpreg.client;
 import java.util.function.BooleanSupplier;
 
 /**
- * A way for frames to a node and back, until it breaks.
+ * A two-way channel for frames between a client and a node. A broken link is never reopened.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 interface Link {
 
-    /** Whether it takes messages in their compact form, without a frame's version. */
+    /** Returns whether the link takes messages in binary form, without the frame's version byte. */
     default boolean isBinary() {
         return false;
     }
 
     /**
-     * Hands a message over without waiting: an object of JSON, or a message in compact form.
+     * Queues an encoded message, JSON or binary, without blocking.
      *
-     * @throws io.mpreg.api.MpregException if the link is closed or too much is waiting
+     * @throws io.mpreg.api.MpregException if the link is closed or its buffer is full
      */
     void send(byte[] frame);
 
     /**
-     * Hands a request over without waiting.
+     * Queues a request without blocking.
      *
-     * @param alone whether hardly anything else is under way, so that more to send along with it is
-     *     not to be expected
-     * @throws io.mpreg.api.MpregException if the link is closed or too much is waiting
+     * @param alone true if few requests are in flight, so that batching would not pay
+     * @throws io.mpreg.api.MpregException if the link is closed or its buffer is full
      */
     default void send(Request request, long id, boolean alone) {
         if (isBinary()) {
@@ -36,47 +35,47 @@ interface Link {
         }
     }
 
-    /** Ends the link; {@link Inbound#closed} follows unless it has been called. */
+    /** Closes the link and calls {@link Inbound#closed}, unless it has been called already. */
     void close();
 
-    /** What a link tells; never two calls at a time. */
+    /** The receiver of a link's events. Calls never overlap. */
     interface Inbound {
 
         /**
-         * The calling thread reads from now on, by itself.
+         * Signals that the calling thread is now the only reader.
          *
-         * @param other lets another thread read instead, while this one is in {@link #hasRead};
-         *     false if there is none
+         * @param other starts another reader while this one is in {@link #hasRead}; returns false
+         *     if no thread is available
          */
         default void reads(BooleanSupplier other) {}
 
         /**
-         * The thread that reads has handed on what was there, and goes on to wait for more.
+         * Signals that the reader has passed on all available frames.
          *
-         * @return whether it still reads; if not, another thread does
+         * @return false if another thread has become the reader
          */
         default boolean hasRead() {
             return true;
         }
 
-        /** A frame has come: an object, or an array of them. */
+        /** Receives a JSON frame: one object or an array of objects. */
         void frame(byte[] utf8);
 
         /**
-         * A frame of the compact form has come.
+         * Receives a binary frame.
          *
-         * @param array holds the frame, and something else when this returns
-         * @param from where it begins
-         * @param to behind its end
+         * @param array the buffer, which is reused after the call
+         * @param from the start of the frame
+         * @param to the end of the frame, exclusive
          */
         void binary(byte[] array, int from, int to);
 
-        /** A frame of the compact form has come. */
+        /** Receives a binary frame that fills its array. */
         default void binary(byte[] frame) {
             binary(frame, 0, frame.length);
         }
 
-        /** The link has ended and stays so. */
+        /** Signals that the link has closed for good. */
         void closed(String reason);
     }
 }

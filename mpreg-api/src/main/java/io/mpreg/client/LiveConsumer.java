@@ -16,15 +16,18 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer over a connection. Its prefetch bounds what waits here: also a consumer that
- * acknowledges by itself is one that acknowledges to the node, when its listener is called.
+ * A consumer over a connection. Its prefetch limits the deliveries buffered here. For that reason
+ * automatic acknowledgements are sent by the client, when it calls the listener.
  */
 final class LiveConsumer<T> implements Consumer, Restorable {
 
     private static final System.Logger LOG = System.getLogger(LiveConsumer.class.getName());
     private static final int CAPACITY = 65_536;
 
-    /** When to ask again for what is still taken, and how often: longer than a node waits. */
+    /**
+     * Retries for a consumer id that is still in use. Together they outlast the node's timeout for
+     * a dead connection.
+     */
     private static final Duration AGAIN = Duration.ofMillis(500);
 
     private static final int TRIES = 240;
@@ -85,7 +88,9 @@ final class LiveConsumer<T> implements Consumer, Restorable {
                         });
     }
 
-    /* The node may not have noticed yet that the former link, with this consumer, has gone. */
+    /*
+     * The node may not have noticed yet that this consumer's previous link is dead.
+     */
     private void again(long link, int left) {
         connection
                 .threads()
@@ -140,7 +145,7 @@ final class LiveConsumer<T> implements Consumer, Restorable {
         try {
             delivery.convert(listener);
         } catch (RuntimeException e) {
-            // It would fail every time.
+            // A redelivery would fail in the same way.
             refused(e);
             ErrorCode code =
                     e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
@@ -211,12 +216,14 @@ final class LiveConsumer<T> implements Consumer, Restorable {
                         Request.op("credit").with("consumer", id).with("n", deliveries)));
     }
 
-    /** Sends the acknowledgements that wait for more. */
+    /** Sends the batched acknowledgements. */
     void flush() {
         acks.flush();
     }
 
-    /* What waits for the listener is given back, what it has got it may still settle. */
+    /*
+     * Stops the consumer. Buffered deliveries are released; the listener may still settle the ones it has.
+     */
     void replaced() {
         if (quit()) {
             finished.complete(null);
@@ -232,9 +239,9 @@ final class LiveConsumer<T> implements Consumer, Restorable {
         return true;
     }
 
-    /** The node has ended it; what came before is delivered first. */
+    /** Ends the consumer at the node's request, after the deliveries that arrived earlier. */
     void endedBy(MpregException why) {
-        // At once: the next connection must not put it in place again.
+        // Removed at once, so that the next link does not restore it.
         connection.kept().forget(this);
         if (!mailbox.offer(() -> fail(why))) {
             fail(why);

@@ -21,11 +21,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription over a connection. The node may be ahead of the listener by a window of messages;
- * what is beyond waits at the node, under the subscription's policy.
+ * A subscription over a connection. The node may be one credit window ahead of the listener;
+ * further messages wait at the node, under the subscription's policy.
  *
- * <p>After a reconnection a subscription that asked for the past goes on after the last message
- * that it saw.
+ * <p>After a reconnect, a subscription that asked for the backlog resumes after the last message it
+ * saw.
  */
 final class LiveSubscription<T> implements Subscription, Restorable {
 
@@ -33,7 +33,7 @@ final class LiveSubscription<T> implements Subscription, Restorable {
 
     private static final int CAPACITY = 65_536;
 
-    /** How many messages are accounted for together. */
+    /** Number of messages counted in one step. */
     private static final int TOGETHER = 16;
 
     private final String id;
@@ -45,13 +45,13 @@ final class LiveSubscription<T> implements Subscription, Restorable {
     private volatile Mailbox mailbox;
     private final AtomicBoolean open = new AtomicBoolean(true);
 
-    /** Whether another one uses the mailbox as well. */
+    /** True if a replacement uses the same serial executor. */
     private volatile boolean shared;
 
-    /** Whether it was replaced, and its listener still gets what had come for it. */
+    /** True while a replaced subscription still delivers its buffered messages. */
     private volatile boolean ceding;
 
-    /** The one that it has replaced, until that one is over. */
+    /** The replaced subscription, until it has drained. */
     private volatile @Nullable LiveSubscription<?> ceder;
 
     private final AtomicInteger waiting = new AtomicInteger();
@@ -66,7 +66,7 @@ final class LiveSubscription<T> implements Subscription, Restorable {
     /** The reply to the first request; guarded by asking. */
     private @Nullable CompletableFuture<Fields> asked;
 
-    /** The one whose place it takes if the node agrees. */
+    /** The subscription that this one replaces if the node agrees. */
     private volatile @Nullable LiveSubscription<?> former;
 
     private final AtomicReference<@Nullable Ulid> last = new AtomicReference<>();
@@ -99,7 +99,10 @@ final class LiveSubscription<T> implements Subscription, Restorable {
         return reply.thenAccept(fields -> replayed = fields.integer("replayed"));
     }
 
-    /** Who takes what comes under its id: the former one until the node has agreed. */
+    /**
+     * Returns the receiver of messages for this id: the former subscription until the node confirms
+     * the new one.
+     */
     LiveSubscription<?> taker() {
         LiveSubscription<?> before = former;
         return before == null || isPlaced() ? this : before.taker();
@@ -152,7 +155,7 @@ final class LiveSubscription<T> implements Subscription, Restorable {
         return request.with("sinceMessageId", spec.since());
     }
 
-    /** Takes pushes; the window bounds how many wait. */
+    /** Buffers messages for the listener. The credit window limits their number. */
     void messages(List<Message<Payload>> pushed) {
         int room = Math.max(0, CAPACITY - waiting.get());
         int count = Math.min(room, pushed.size());
@@ -176,7 +179,8 @@ final class LiveSubscription<T> implements Subscription, Restorable {
 
     private void deliver(List<Message<Payload>> pushed) {
         int count = pushed.size();
-        // What the application allows is kept to exactly, also if the connection breaks meanwhile.
+        // The application's own credit is counted exactly, because the link may break at any
+        // message.
         int step = spec.credit().isPresent() ? 1 : TOGETHER;
         for (int from = 0; from < count; from += step) {
             int to = Math.min(count, from + step);
@@ -256,7 +260,7 @@ final class LiveSubscription<T> implements Subscription, Restorable {
         }
     }
 
-    /** Takes the place of another one, behind what has come for that, if the node agrees. */
+    /** Prepares to replace another subscription, and queues behind its buffered messages. */
     void follows(@Nullable LiveSubscription<?> other) {
         former = other;
         if (other != null) {
@@ -275,12 +279,12 @@ final class LiveSubscription<T> implements Subscription, Restorable {
         return open.get();
     }
 
-    /** Whether that is how the node knows it over the present link. */
+    /** Returns whether the subscription has this tag on the current link. */
     boolean isTagged(String name) {
         return tag.equals(name);
     }
 
-    /** It was replaced: its listener gets what has come for it, and then it is over. */
+    /** Ends a replaced subscription after its listener has received the buffered messages. */
     void giveWay(LiveSubscription<?> next) {
         ceding = true;
         if (!open.compareAndSet(true, false)) {
@@ -304,16 +308,16 @@ final class LiveSubscription<T> implements Subscription, Restorable {
         ended.complete(null);
     }
 
-    /** Its client is closed. */
+    /** Ends the subscription because its client is closed. */
     void leave() {
         if (quit()) {
             ended.complete(null);
         }
     }
 
-    /** The node has ended it; what came before is delivered first. */
+    /** Ends the subscription at the node's request, after the messages that arrived earlier. */
     void endedBy(MpregException why) {
-        // At once: the next connection must not put it in place again.
+        // Removed at once, so that the next link does not restore it.
         topics.forget(this);
         if (mailbox.offer(() -> fail(why))) {
             return;
@@ -358,7 +362,7 @@ final class LiveSubscription<T> implements Subscription, Restorable {
             return false;
         }
         ended.complete(null);
-        // Without an answer the connection is gone, and the subscription with it.
+        // Without a reply the connection is gone, and the subscription with it.
         return Farewell.say(connection, Request.op("unsubscribe").with("subscription", id))
                 .map(reply -> reply.flag("removed"))
                 .orElse(true);

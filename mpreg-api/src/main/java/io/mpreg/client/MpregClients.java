@@ -23,14 +23,14 @@ public final class MpregClients {
     private MpregClients() {}
 
     /**
-     * A client that connects to a node over WebSocket, and again whenever the connection breaks. It
-     * returns at once; operations wait for the connection.
+     * Creates a client that connects to a node over WebSocket and reconnects whenever the
+     * connection breaks. Returns at once; operations wait for the connection.
      */
     public static RemoteMpregClient connect(RemoteOptions options) {
         return connect(options, ClientThreads.own());
     }
 
-    /** A client on threads of the caller's; closing the client closes them. */
+    /** Creates a client on the caller's threads. Closing the client closes them. */
     public static RemoteMpregClient connect(RemoteOptions options, ClientThreads threads) {
         return new ProtocolClient(
                         new WebSocketConnector(options, threads),
@@ -45,10 +45,10 @@ public final class MpregClients {
     }
 
     /**
-     * A client of the node that another class loader of this process has published.
+     * Creates a client for a node that another class loader of this process has published.
      *
-     * @param application the name under which the node's monitor knows the client
-     * @param codec how values are converted; closed with the client
+     * @param application the client's name in the node's monitor
+     * @param codec the converter of values; closed with the client
      * @param threads closed with the client
      */
     public static RemoteMpregClient bridge(

@@ -7,15 +7,15 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Frames that wait for the one send that a WebSocket takes at a time; what has gathered goes out as
- * one frame.
+ * The send queue of a JDK WebSocket, which allows one send at a time. Messages that queue up
+ * meanwhile are joined into one frame.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; the sink gets one frame at a time and
- * calls {@link #sent} when it is through.
+ * <p><b>Threads.</b> Safe for use by any number of threads. The sink gets one frame at a time and
+ * calls {@link #sent} when it is done.
  */
 final class Outbox {
 
-    /** When the connection has probably taken some of it. */
+    /** The retry delay advised when the queue is full. */
     static final long RETRY_AFTER_MS = 10;
 
     private final int most;
@@ -34,7 +34,7 @@ final class Outbox {
         this.sink = sink;
     }
 
-    /** Settles how messages become frames; before the first one is sent. */
+    /** Sets the batch format. Call it before the first send. */
     void join(Join how) {
         join = how;
     }
@@ -63,7 +63,7 @@ final class Outbox {
         bytes += frame.length;
     }
 
-    /** The sink is free again. */
+    /** Sends the next frame, now that the sink is free. */
     void sent() {
         byte[] next;
         synchronized (waiting) {

@@ -1,8 +1,8 @@
 package io.mpreg.client;
 
 /**
- * How far a node may be ahead of a listener: many messages if they are small, fewer if they are
- * large.
+ * The number of messages that a node may send ahead of a listener: many small ones, or fewer large
+ * ones.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -21,7 +21,9 @@ final class Pace {
     private long size;
 
     /**
-     * @param first how far, before it is known how large messages are
+     * Creates a window.
+     *
+     * @param first the credit until the size of messages is known
      */
     Pace(int first) {
         this.first = first;
@@ -29,16 +31,16 @@ final class Pace {
         this.size = BYTES / first;
     }
 
-    /** The node begins anew, with as much as in the beginning. */
+    /** Resets the window to the initial credit, for a new link. */
     synchronized void restart() {
         ahead = first;
         taken = 0;
     }
 
     /**
-     * The listener is through with so many messages, at least one, of so many bytes together.
+     * Records that the listener has processed one or more messages of the given total size.
      *
-     * @return how many more messages the node may send
+     * @return the credit to grant, in messages
      */
     synchronized int taken(int messages, long bytes) {
         long mean = bytes / messages;

@@ -33,21 +33,21 @@ final class Pending {
     private static final AtomicLongFieldUpdater<Entry> DUE =
             AtomicLongFieldUpdater.newUpdater(Entry.class, "due");
 
-    /** How late the end of a long time may be noticed. */
+    /** The interval at which long timeouts are checked. */
     private static final Duration SWEEP = Duration.ofMillis(250);
 
-    /** As how long the time between two looks counts at most. */
+    /** The maximum time that one sweep adds to the sweep clock. */
     private static final long GAP_MS = 2 * SWEEP.toMillis();
 
-    /** From which time on a little more does not matter. */
+    /** Timeouts from this length on are checked by the sweep and need no timer. */
     private static final Duration LONG = Duration.ofSeconds(5);
 
-    /** When some of those that are open have probably ended. */
+    /** The retry delay advised when too many requests are in flight. */
     private static final long RETRY_AFTER_MS = 10;
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** So many requests under way are no stream of them. */
+    /** Up to this many requests in flight, each is written at once without batching. */
     private static final int FEW = 4;
 
     private final int limit;
@@ -57,13 +57,12 @@ final class Pending {
     private final AtomicBoolean watching = new AtomicBoolean();
 
     /**
-     * The milliseconds that requests were watched, by which their times are reckoned: to ask the
-     * clock for each costs more. Where the one who watches is held up, they stand still, so that
-     * nobody is late for that.
+     * The sweep clock in milliseconds, which saves reading the real clock for each request. It
+     * stops while the timer thread is stalled, so that a stall causes no timeouts.
      */
     private volatile long watched;
 
-    /** When somebody looked, by the clock; of the one who watches. */
+    /** The time of the last sweep; confined to the sweep. */
     private long looked;
 
     Pending(int limit, ClientThreads threads) {
@@ -77,9 +76,9 @@ final class Pending {
     }
 
     /**
-     * A request.
+     * Adds a request.
      *
-     * @param by what sends it at once, claimed for that one; null if nobody does yet
+     * @param by the sender that claims it at once, or null if it has to wait for a link
      */
     Entry add(Request request, Duration timeout, Reply reply, @Nullable Object by) {
         if (entries.size() >= limit) {
@@ -89,7 +88,7 @@ final class Pending {
         return put(request, timeout, reply, by);
     }
 
-    /** A request of the connection itself, for which the limit does not count. */
+    /** Adds a request of the connection itself, regardless of the limit. */
     Entry addAlways(Request request, Duration timeout, Reply reply) {
         return put(request, timeout, reply, null);
     }
@@ -98,7 +97,7 @@ final class Pending {
         Entry entry = new Entry(ids.incrementAndGet(), request, timeout, reply, by);
         entries.put(entry);
         if (entry.quiet) {
-            // Nobody may have seen it in time to go on watching.
+            // The last sweep may have missed this entry and stopped.
             watch();
         }
         return entry;
@@ -116,17 +115,17 @@ final class Pending {
         return entries.take(id);
     }
 
-    /** The same for one of several, for who says {@link #took} when all are taken out. */
+    /** Removes a request without updating the size. Call {@link #took} after the batch. */
     @Nullable Entry takeOneOfMany(long id) {
         return entries.takeOneOfMany(id);
     }
 
-    /** So many were taken out. */
+    /** Subtracts a batch of removed requests from the size. */
     void took(int many) {
         entries.took(many);
     }
 
-    /** All that wait, those that were made first in front. */
+    /** Returns all pending requests, oldest first. */
     List<Entry> all() {
         List<Entry> all = entries.all();
         all.sort(Comparator.comparingLong(Entry::order));
@@ -144,7 +143,9 @@ final class Pending {
         }
     }
 
-    /* When a request ends that is sent now, or a little later. */
+    /*
+     * Returns the deadline, on the sweep clock, of a request that is about to be sent.
+     */
     private long end(Duration timeout) {
         watch();
         // A part of the next gap may have passed already.
@@ -176,7 +177,7 @@ final class Pending {
         private volatile boolean over;
         private volatile long due;
 
-        /** Whether it never has an alarm. */
+        /** True if the request never gets a timer of its own. */
         private final boolean quiet;
 
         private Entry(
@@ -186,7 +187,7 @@ final class Pending {
             this.timeout = Millis.bounded(timeout);
             this.reply = reply;
             this.quiet = by != null && isLong();
-            // Others see it when it is put among the rest, which orders these.
+            // Lazy writes suffice: adding the entry to the table publishes them.
             CLAIMED.lazySet(this, by == null ? 0 : 1);
             CARRIER.lazySet(this, by);
             DUE.lazySet(this, quiet ? end(timeout) : NEVER);
@@ -196,36 +197,36 @@ final class Pending {
             return timeout.compareTo(LONG) >= 0;
         }
 
-        /** Its id; those that were made later have greater ones. */
+        /** Returns the id. Later requests have greater ids. */
         long order() {
             return id;
         }
 
-        /** Sends it; for the one who claimed it. */
+        /** Sends the request. The caller must have claimed it. */
         void sendOver(Link link, Terms terms) {
             request.limitTo(terms);
             link.send(request, id, entries.size() <= FEW);
         }
 
-        /** True for the one who may send it. */
+        /** Claims the right to send the request. Only one caller succeeds. */
         boolean claim() {
             return CLAIMED.compareAndSet(this, 0, 1);
         }
 
-        /** Whether it may be sent over the link of that number. */
+        /** Returns whether the request may be sent on the link of this epoch. */
         boolean isFor(long number) {
             return request.isFor(number);
         }
 
-        /** Whether it was sent by that one. */
+        /** Returns whether this sender has sent the request. */
         boolean isCarriedBy(Object sender) {
             return carrier == sender;
         }
 
         /**
-         * Fails unless it is sent in time.
+         * Starts the timeout for getting a link.
          *
-         * @param trouble why there is no connection, when the time is over
+         * @param trouble supplies the reason for having no link when the timeout expires
          */
         void park(Duration wait, String target, Supplier<MpregException> trouble) {
             arm(
@@ -245,7 +246,7 @@ final class Pending {
                     });
         }
 
-        /** Fails unless the reply comes in time. */
+        /** Starts the timeout for the reply. */
         void sending(Object by) {
             if (quiet) {
                 return;
@@ -273,16 +274,16 @@ final class Pending {
         }
 
         /**
-         * A reply came, as {@link Reply#arrived} takes it; for the one who took it out.
+         * Passes a reply to {@link Reply#arrived}. The caller must have removed this entry.
          *
-         * @return who is to be shown it on a thread for callbacks; null if nobody
+         * @return the reply if a callback has to complete it, otherwise null
          */
         @Nullable Reply arrived(Object what) {
             settle();
             return reply.arrived(what) ? null : reply;
         }
 
-        /** An object came; likewise. */
+        /** Like {@link #arrived}, for a JSON reply, which may be an error. */
         @Nullable Reply answered(Fields frame) {
             if (!frame.text("op").equals("error")) {
                 return arrived(frame);

@@ -52,7 +52,7 @@ final class ProtocolClient implements RemoteMpregClient {
         connection.observe(state -> providers.abandon());
     }
 
-    /** Begins to connect; requests wait for it. */
+    /** Starts connecting. Requests wait for the connection. */
     ProtocolClient start() {
         connection.start(
                 new Pushes() {

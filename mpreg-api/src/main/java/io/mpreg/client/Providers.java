@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that this client provides, and their invocations that run.
+ * The functions that this client provides, and their running invocations.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -19,7 +19,7 @@ final class Providers {
 
     private static final System.Logger LOG = System.getLogger(Providers.class.getName());
 
-    /** So many invocations at a time are no stream of them. */
+    /** Up to this many running invocations, each reply is written at once without batching. */
     private static final int FEW = 4;
 
     private final Connection connection;
@@ -28,7 +28,9 @@ final class Providers {
     private final Map<String, Invocation> running = new ConcurrentHashMap<>();
 
     /**
-     * @param codec of invocations that nobody provides for
+     * Creates an empty registry.
+     *
+     * @param codec the codec for invocations that have no provider
      */
     Providers(Connection connection, ValueCodec codec) {
         this.connection = connection;
@@ -51,14 +53,14 @@ final class Providers {
         live.values().removeIf(known -> known == provider);
     }
 
-    /** Takes an invocation that came as an object. */
+    /** Handles a JSON invocation. */
     void invoke(Fields push) {
         LiveProvider provider =
                 find(push.text("provider", ""), push.text("function"), push.text("version", ""));
         invoke(provider, Invocation.of(push, codec(provider), connection));
     }
 
-    /** Takes an invocation that came in compact form. */
+    /** Handles a binary invocation. */
     void invoke(InvokeForm.Invoked invoked) {
         LiveProvider provider = find(invoked.provider(), invoked.function(), invoked.version());
         invoke(provider, Invocation.of(invoked, codec(provider), connection));
@@ -90,7 +92,7 @@ final class Providers {
         return found;
     }
 
-    /** Whether so few run that the return of one does not meet others. */
+    /** Returns whether too few invocations are running for their replies to be batched. */
     boolean isQuiet() {
         return running.size() <= FEW;
     }
@@ -110,7 +112,7 @@ final class Providers {
         running.remove(invocation.id(), invocation);
     }
 
-    /** What runs has lost its caller. */
+    /** Cancels the invocations that arrived on an earlier link. */
     void abandon() {
         for (Invocation invocation : running.values()) {
             if (invocation.isStale() && running.remove(invocation.id(), invocation)) {

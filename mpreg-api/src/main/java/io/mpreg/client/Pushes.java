@@ -5,10 +5,14 @@ import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.QueueForm;
 import java.util.List;
 
-/** Takes what the node sends by itself. */
+/**
+ * The receiver of pushes: messages that the node sends without a request.
+ *
+ * <p><b>Threads.</b> Called on the reader thread; must not block.
+ */
 interface Pushes {
 
-    /** Takes nothing. */
+    /** Ignores all pushes. */
     Pushes NONE =
             new Pushes() {
                 @Override
@@ -24,15 +28,15 @@ interface Pushes {
                 public void invocation(InvokeForm.Invoked invoked) {}
             };
 
-    /** Takes one push on the receiving thread, which it must not hold up. */
+    /** Receives a JSON push. */
     void push(String op, Fields frame);
 
-    /** Takes messages of subscriptions on the receiving thread, which it must not hold up. */
+    /** Receives messages for subscriptions. */
     void messages(List<Bundle> messages);
 
-    /** Takes a delivery for a consumer on the receiving thread, which it must not hold up. */
+    /** Receives a delivery for a consumer. */
     void delivery(QueueForm.Pushed delivery);
 
-    /** Takes an invocation of a function on the receiving thread, which it must not hold up. */
+    /** Receives an invocation of a function. */
     void invocation(InvokeForm.Invoked invoked);
 }

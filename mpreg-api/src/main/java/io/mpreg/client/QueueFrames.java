@@ -13,7 +13,7 @@ import io.mpreg.wire.bin.QueueForm;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What a node tells of its queues. */
+/** Decodes the JSON replies and pushes of queues. */
 final class QueueFrames {
 
     private QueueFrames() {}

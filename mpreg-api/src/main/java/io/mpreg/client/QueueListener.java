@@ -7,7 +7,7 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listener, and what it wants payloads to be.
+ * A consumer's listener and its payload type.
  *
  * @param codec converts in the listener's class loader
  */

@@ -1,15 +1,14 @@
 package io.mpreg.client;
 
 /**
- * How quick something of an application has been: only what has proven to be quick, many times and
- * lately, may run where it would hold others up.
+ * Scores the run time of a callback. Only a callback that has been quick many times, and recently,
+ * may run on the reader thread.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; of updates at the same time one may be
- * lost.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Concurrent updates may be lost.
  */
 final class Quickness {
 
-    /** What takes longer is not quick. */
+    /** The longest run that counts as quick. */
     private static final long QUICK_NANOS = 1_000_000;
 
     private static final int FIRST = -32;
@@ -24,7 +23,7 @@ final class Quickness {
         return score >= 0;
     }
 
-    /** It waited for something, so it was not just without a processor. */
+    /** Records that the callback blocked, which weighs more than a slow run on a busy machine. */
     void waited() {
         score = LEAST;
     }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The replies that came in one frame; they go to a thread for callbacks in one go.
+ * The replies of one frame, completed in one callback.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class Receipts implements Runnable {
 

@@ -69,7 +69,7 @@ final class RemoteCache implements CacheClient {
         return Payloads.toFrame(codec.encode(value));
     }
 
-    /** Adds a duration; a part of a millisecond counts as a whole, since 0 stands for no limit. */
+    /** Adds a duration, rounded up to milliseconds because 0 means no limit. */
     private static void limit(Request request, String name, Optional<Duration> limit) {
         limit.ifPresent(
                 given ->
@@ -159,7 +159,7 @@ final class RemoteCache implements CacheClient {
         }
     }
 
-    /** Loads an entry anew that is old; the next who finds it so tries again if that fails. */
+    /** Reloads an old entry in the background. After a failure, the next reader tries again. */
     private void refresh(String key, CacheLoader<?> loader, CacheReservation place) {
         Object correlation = Correlation.current().orElse(null);
         Runnable load =
@@ -202,7 +202,7 @@ final class RemoteCache implements CacheClient {
                                         this, key, id, reply.text("generation", ""), options)));
     }
 
-    /** Gives a place up; nobody waits for the node's answer. */
+    /** Releases a reservation without waiting for the reply. */
     void release(String key, String reservation) {
         connection.request(op("cache.release", key).with("reservation", reservation));
     }
@@ -217,7 +217,7 @@ final class RemoteCache implements CacheClient {
         return put(key, value, options, "");
     }
 
-    /** Writes an entry, in its reserved place if it has one. */
+    /** Writes an entry, under a reservation if one is given. */
     PutReceipt put(String key, @Nullable Object value, PutOptions options, String reservation) {
         Request request =
                 op("cache.put", key)

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A delivery that came over a connection; it ends with the link that brought it. */
+/** A delivery over a connection. It is valid only on the link on which it arrived. */
 final class RemoteDelivery<T> implements Delivery<T> {
 
     private final Connection connection;
@@ -38,7 +38,7 @@ final class RemoteDelivery<T> implements Delivery<T> {
         body = listener.body(pushed.payload());
     }
 
-    /** The correlation id of the message, whose text it is. */
+    /** Returns an object whose {@code toString} is the message's correlation id. */
     Object correlation() {
         return headers().correlationId().<Object>map(id -> id).orElse(messageId());
     }
@@ -125,7 +125,9 @@ final class RemoteDelivery<T> implements Delivery<T> {
                 : CompletableFuture.completedFuture(false);
     }
 
-    /* Whether it is to be settled now. */
+    /*
+     * Claims the right to settle the delivery.
+     */
     private boolean begins() {
         return !isStale() && settled.compareAndSet(false, true);
     }

@@ -113,9 +113,9 @@ final class RemoteMonitor implements MonitorClient {
     }
 
     /**
-     * Asks who would receive a message.
+     * Asks for the receivers of a message.
      *
-     * @param by what it is: a field of the request and its value; nothing for a publication
+     * @param by request fields that describe the message; empty for a plain publication
      */
     Explanation explain(String topic, Map<String, String> by) {
         Fields reply = ask(Request.op("route.explain").with("topic", topic).all(by));

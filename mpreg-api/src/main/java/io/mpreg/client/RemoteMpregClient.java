@@ -4,11 +4,11 @@ import io.mpreg.api.MpregClient;
 import java.util.function.Consumer;
 
 /**
- * A client with a connection of its own, to be closed by whoever opened it.
+ * A client with a connection of its own. The code that opens it must close it.
  *
- * <p>When the connection breaks, requests that were under way fail with {@link
- * io.mpreg.api.ErrorCode#UNAVAILABLE}, new ones wait a bounded time for the next connection, and
- * subscriptions, consumers and functions are put in place again.
+ * <p>When the connection breaks, requests in flight fail with {@link
+ * io.mpreg.api.ErrorCode#UNAVAILABLE}, new requests wait a limited time for the next connection,
+ * and subscriptions, consumers and functions are registered again.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. Listeners run on the client's own
  * daemon threads.
@@ -17,13 +17,13 @@ import java.util.function.Consumer;
  */
 public interface RemoteMpregClient extends MpregClient, AutoCloseable {
 
-    /** Whether the client has its node at this moment. */
+    /** Returns the current state of the connection. */
     ConnectionState state();
 
-    /** Tells every change of the state from now on, on a thread for callbacks. */
+    /** Notifies an observer of every later change of state, on a callback thread. */
     void onState(Consumer<ConnectionState> observer);
 
-    /** Ends the connection, everything that was registered through it, and all threads. */
+    /** Closes the connection, ends all its registrations, and stops all threads. */
     @Override
     void close();
 }

@@ -11,18 +11,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Where a remote client connects to, and how.
+ * The addresses and options of a remote client.
  *
- * @param urls {@code ws} or {@code wss} URLs of nodes of one cluster; tried in turn
- * @param application the name under which the node's monitor knows the client
- * @param credentials what it shows to be let in, besides a certificate
- * @param tls whom it trusts and which certificate it shows on {@code wss}, instead of the JVM's
- *     default
- * @param timeout how long a request may take
- * @param patience how long a request waits for a connection
- * @param codec how values are converted, instead of the standard way
- * @param packFrom from how many bytes on messages are compressed, in both directions; 0 for none.
- *     It costs processor time at both ends, and pays where the network is slow
+ * @param urls {@code ws} or {@code wss} URLs, tried in turn
+ * @param application the client's name in the node's monitor
+ * @param credentials the credentials for the handshake, apart from a certificate
+ * @param tls the trust store and client certificate for {@code wss}, instead of the JVM's default
+ * @param timeout the request timeout
+ * @param patience the time that a request waits for a connection
+ * @param codec the converter of values, instead of the standard one
+ * @param packFrom the size in bytes from which messages are compressed, in both directions; 0 for
+ *     never. Compression costs processor time at both ends and pays on slow networks
  * @since 0.1
  */
 public record RemoteOptions(
@@ -62,7 +61,7 @@ public record RemoteOptions(
         }
     }
 
-    /** A connection to the first of these URLs that answers, with default options. */
+    /** Returns default options for connecting to the first of these URLs that answers. */
     public static RemoteOptions to(String... urls) {
         return new RemoteOptions(
                 Arrays.stream(urls).map(String::strip).map(RemoteOptions::uri).toList(),
@@ -97,13 +96,13 @@ public record RemoteOptions(
         return credentials(Credentials.bearer(() -> token));
     }
 
-    /** Authenticates with what is asked for at every connection. */
+    /** Authenticates with credentials that are requested for every connection. */
     public RemoteOptions credentials(Credentials shown) {
         return new RemoteOptions(
                 urls, application, Optional.of(shown), tls, timeout, patience, codec, packFrom);
     }
 
-    /** Trusts, and shows as a certificate, what is in a context of TLS; for {@code wss}. */
+    /** Uses the trust store and client certificate of a TLS context for {@code wss}. */
     public RemoteOptions tls(SSLContext context) {
         return new RemoteOptions(
                 urls,
@@ -131,13 +130,13 @@ public record RemoteOptions(
                 urls, application, credentials, tls, timeout, patience, Optional.of(own), packFrom);
     }
 
-    /** Without the credentials. */
+    /** Returns a description that omits the credentials. */
     @Override
     public String toString() {
         return "RemoteOptions[" + urls + ", application=" + application + "]";
     }
 
-    /** Compresses messages of so many bytes or more, in both directions; 0 for none. */
+    /** Compresses messages of at least this size, in both directions; 0 turns compression off. */
     public RemoteOptions packFrom(int bytes) {
         return new RemoteOptions(
                 urls, application, credentials, tls, timeout, patience, codec, bytes);

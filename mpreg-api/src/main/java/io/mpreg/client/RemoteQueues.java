@@ -273,7 +273,7 @@ final class RemoteQueues implements QueueClient {
         return made;
     }
 
-    /** The client ends: what was settled and waits for more goes to the node now. */
+    /** Sends all batched acknowledgements before the client closes. */
     void closing() {
         live.values().forEach(LiveConsumer::flush);
     }
@@ -283,7 +283,7 @@ final class RemoteQueues implements QueueClient {
         if (consumer != null) {
             consumer.delivery(push);
         } else {
-            // Its consumer was closed while it was on its way.
+            // The consumer was closed while the delivery was in flight.
             connection.request(
                     Request.op("queue.nack")
                             .with("delivery", push.delivery())
@@ -292,7 +292,7 @@ final class RemoteQueues implements QueueClient {
         }
     }
 
-    /** The node has ended a consumer by itself. */
+    /** Handles a {@code consumer.ended} push. */
     void ended(Fields push) {
         LiveConsumer<?> consumer = live.get(push.text("consumer"));
         if (consumer != null) {
@@ -300,7 +300,7 @@ final class RemoteQueues implements QueueClient {
         }
     }
 
-    /** The client is closed, and with it all consumers. */
+    /** Ends all consumers because the client is closed. */
     void closed() {
         live.values().forEach(LiveConsumer::replaced);
     }
@@ -317,7 +317,9 @@ final class RemoteQueues implements QueueClient {
                 .toList();
     }
 
-    /* A reply holds as many messages as a frame has room for. */
+    /*
+     * Fetches page by page, because a reply must fit into one frame.
+     */
     private List<Fields> pages(String op, String queue, int limit) {
         List<Fields> messages = new ArrayList<>();
         Optional<String> cursor = Optional.empty();
@@ -374,7 +376,7 @@ final class RemoteQueues implements QueueClient {
         if (spec.ratePerSecond().isEmpty()) {
             return connection.request(request);
         }
-        // It takes as long as the rate says, which is known to the node only.
+        // Only the node knows how long a redrive takes at this rate.
         return connection.request(
                 request.with("ratePerSecond", spec.ratePerSecond().getAsDouble()), SLOW);
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a value at the node.
+ * A cache reservation held at the node.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -22,7 +22,9 @@ final class RemoteReservation implements CacheReservation {
     private final AtomicBoolean over = new AtomicBoolean();
 
     /**
-     * @param id how the node names it; empty if the node does not know reservations
+     * Creates a reservation.
+     *
+     * @param id the node's id for it; empty if the node does not support reservations
      */
     RemoteReservation(
             RemoteCache region, String key, String id, String generation, PutOptions options) {

@@ -87,7 +87,9 @@ record RemoteRouting(Connection connection) implements RoutingClient {
         return frame.has(name) ? OptionalDouble.of(frame.number(name)) : OptionalDouble.empty();
     }
 
-    /* Those that a later version has are left out. */
+    /*
+     * Skips constants that only a later version knows.
+     */
     private static <E extends Enum<E>> Set<E> constants(List<String> names, Class<E> type) {
         Set<E> found = EnumSet.noneOf(type);
         for (E constant : type.getEnumConstants()) {

@@ -73,7 +73,7 @@ final class RemoteRpc implements RpcClient {
         return start(request, result -> result);
     }
 
-    /** The node's own limit comes first, so that its answer says what was late. */
+    /** The node's timeout expires first, so that its reply can name the late command. */
     private <T> CompletionStage<T> start(RpcRequest given, Function<RpcResult, T> made) {
         RpcRequest request = Request.correlated(given);
         Duration limit = Millis.bounded(request.timeout().orElse(DEFAULT)).plus(GRACE);

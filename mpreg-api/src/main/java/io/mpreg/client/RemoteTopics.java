@@ -103,7 +103,9 @@ final class RemoteTopics implements TopicClient {
         return made;
     }
 
-    /** A name for one subscribing, by which its end is known from that of another under its id. */
+    /**
+     * Returns a new tag, which distinguishes subscriptions with the same id when the node ends one.
+     */
     String nextTag() {
         return Long.toString(tags.incrementAndGet(), Character.MAX_RADIX);
     }
@@ -113,7 +115,7 @@ final class RemoteTopics implements TopicClient {
         live.remove(subscription.id(), subscription);
     }
 
-    /** The node has ended a subscription by itself. */
+    /** Handles a {@code subscription.ended} push. */
     void ended(Fields push) {
         LiveSubscription<?> of = live.get(push.text("subscription"));
         String tag = push.text("tag", "");
@@ -125,12 +127,12 @@ final class RemoteTopics implements TopicClient {
         }
     }
 
-    /** The client is closed, and with it all subscriptions. */
+    /** Ends all subscriptions because the client is closed. */
     void closed() {
         live.values().forEach(LiveSubscription::leave);
     }
 
-    /** Brings messages to their subscriptions, those of one subscription together. */
+    /** Passes messages on, in one list for each subscription. */
     void messages(List<Bundle> come) {
         if (come.size() == 1) {
             Bundle all = come.get(0);

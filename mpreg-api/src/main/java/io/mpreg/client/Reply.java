@@ -15,24 +15,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits for the reply to a request.
+ * The receiver of the reply to a request.
  *
- * <p><b>Threads.</b> Told once, by any thread.
+ * <p><b>Threads.</b> Notified once, by any thread.
  */
 interface Reply {
 
     /**
-     * A reply came: the fields of an object, what a compact message says, or a failure.
+     * Receives the reply: JSON fields, a decoded binary value, or a failure.
      *
-     * @return whether everything is done; else {@link #show} is to be called on a thread for
-     *     callbacks
+     * @return false if {@link #show} still has to be called as a callback
      */
     boolean arrived(Object reply);
 
-    /** Completes what has arrived, with whatever the application attached to it. */
+    /** Completes the stage, which runs the application's continuations. */
     void show();
 
-    /** There will be no reply. */
+    /** Fails a request that will get no reply. */
     void failed(MpregException failure);
 
     /** The fields of a reply, whatever its form. */
@@ -40,13 +39,15 @@ interface Reply {
         return reply instanceof Fields fields ? fields : Compacted.reply(reply);
     }
 
-    /** The fields of the reply, on the thread that receives it. */
+    /** A future of the reply's fields, completed on the reader thread. */
     final class Whole extends CompletableFuture<Fields> implements Reply {
 
         private final Runnable blocks;
 
         /**
-         * @param blocks learns that a thread is about to wait
+         * Creates the future.
+         *
+         * @param blocks called before a thread waits
          */
         Whole(Runnable blocks) {
             this.blocks = blocks;
@@ -72,7 +73,7 @@ interface Reply {
 
         @Override
         public void show() {
-            // Done already.
+            // Completed on arrival.
         }
 
         @Override
@@ -82,29 +83,31 @@ interface Reply {
     }
 
     /**
-     * What is made of the reply, on a thread for callbacks, or on one that waits for it: such a
-     * thread is woken by the one that receives, without another in between.
+     * A future of the mapped reply. A thread that waits for it is woken directly by the reader and
+     * completes it; otherwise a callback does.
      */
     final class Made<T> extends CompletableFuture<T> implements Reply {
 
-        @SuppressWarnings("rawtypes") // of every kind of reply
+        @SuppressWarnings("rawtypes") // a class literal has no type argument
         private static final AtomicReferenceFieldUpdater<Made, Object> KNOWN =
                 AtomicReferenceFieldUpdater.newUpdater(Made.class, Object.class, "known");
 
-        /** After which time a thread that waits looks for an end that nobody told it of. */
+        /** The interval at which a waiting thread checks for a completion that did not wake it. */
         private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
         private final Connection connection;
         private final Function<Object, T> made;
 
-        /** The correlation id of the caller, under which the actions attached to this run. */
+        /** The caller's correlation id, under which continuations run. */
         private final @Nullable Object correlation = Correlation.current().orElse(null);
 
-        /** A thread that waits, or what has arrived. */
+        /** The waiting thread, or the reply once it has arrived. */
         private volatile @Nullable Object known;
 
         /**
-         * @param made makes it of what {@link #arrived} was told
+         * Creates the future.
+         *
+         * @param made maps the argument of {@link #arrived} to the result
          */
         Made(Connection connection, Function<Object, T> made) {
             this.connection = connection;
@@ -226,11 +229,13 @@ interface Reply {
             return super.join();
         }
 
-        /* Waits for the reply at most so long; whether it is there, or others see to it. */
+        /*
+         * Waits for a limited time. Returns whether the future is done or another thread will complete it.
+         */
         private boolean waited(long nanos) throws InterruptedException {
             Thread here = Thread.currentThread();
             if (isDone() || here instanceof ForkJoinWorkerThread) {
-                // The pool of such a thread has to know that it waits.
+                // A fork-join pool has to know that its thread blocks.
                 return true;
             }
             connection.blocks();
@@ -249,7 +254,9 @@ interface Reply {
             return true;
         }
 
-        /* Completes what has arrived, instead of waiting until another thread does. */
+        /*
+         * Completes an arrived reply instead of waiting for another thread to do it.
+         */
         private void help() {
             if (!(known instanceof Thread)) {
                 show();

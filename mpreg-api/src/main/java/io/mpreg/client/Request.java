@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a request; those that are absent are left out. <b>Not</b> thread-safe. */
+/** A request and its encodings, JSON and binary. Absent fields are omitted. Not thread-safe. */
 final class Request {
 
     private static final Runnable NOTHING = () -> {};
@@ -31,7 +31,7 @@ final class Request {
 
     private final String op;
 
-    /** Made when the first one is added: a request in compact form needs none. */
+    /** Created lazily, because a binary request needs no fields. */
     private @Nullable Map<String, @Nullable Object> fields;
 
     private @Nullable Compact compact;
@@ -46,18 +46,18 @@ final class Request {
         this.op = op;
     }
 
-    /** Writes a request in its compact form. */
+    /** The binary encoder of a request. */
     @FunctionalInterface
     interface Compact {
 
-        /** Writes it as a message with that id. */
+        /** Writes the request with the given id. */
         void write(BinaryWriter out, long id);
     }
 
     /**
-     * A publication, which has a compact form.
+     * Creates a {@code publish} request.
      *
-     * @param publication its payload is a {@link Payload}
+     * @param publication a publication whose payload is a {@link Payload}
      */
     static Request publish(Publication publication) {
         Publication message = correlated(publication);
@@ -70,19 +70,19 @@ final class Request {
                 (out, id) -> PublishForm.publish(out, id, message), () -> request.spell(message));
     }
 
-    /** A publication under the correlation id of the calling thread, unless it has its own. */
+    /** Adds the calling thread's correlation id to a publication that has none. */
     static Publication correlated(Publication message) {
         Headers headers = Correlation.onto(message.headers());
         return headers == message.headers() ? message : message.headers(headers);
     }
 
-    /** A message to a queue under the correlation id of the calling thread, likewise. */
+    /** Adds the calling thread's correlation id to a queue message that has none. */
     static QueueMessage correlated(QueueMessage message) {
         Headers headers = Correlation.onto(message.headers());
         return headers == message.headers() ? message : message.headers(headers);
     }
 
-    /** Calls under the correlation id of the calling thread, likewise. */
+    /** Adds the calling thread's correlation id to an RPC request that has none. */
     static RpcRequest correlated(RpcRequest calls) {
         return calls.correlationId().isPresent()
                 ? calls
@@ -97,10 +97,10 @@ final class Request {
     }
 
     /**
-     * Gives a request a compact form.
+     * Gives the request a binary form.
      *
-     * @param form writes it
-     * @param spelled adds the fields that it has otherwise
+     * @param form the binary encoder
+     * @param spelled adds the fields if the request has to be sent as JSON
      */
     Request compact(Compact form, Runnable spelled) {
         compact = form;
@@ -108,55 +108,52 @@ final class Request {
         return this;
     }
 
-    /** Gives a request a compact form that not every node knows. */
+    /** Gives the request a binary form that needs an optional feature of the node. */
     Request compact(Compact form, Runnable spelled, String needed) {
         feature = needed;
         return compact(form, spelled);
     }
 
-    /**
-     * Binds a request to the link of that number, since what it names means nothing, or something
-     * else, on the next.
-     */
+    /** Binds the request to the link of an epoch, because its ids are valid only on that link. */
     Request over(long number) {
         link = number;
         return this;
     }
 
-    /** Lets somebody know when the node refuses it, before who waits for the reply is told. */
+    /** Sets a listener for the node's refusal. It runs before the caller is notified. */
     Request whenRefused(Consumer<MpregException> told) {
         refused = told;
         return this;
     }
 
-    /** The node has refused it. */
+    /** Reports the node's refusal to the listener. */
     void refused(MpregException failure) {
         refused.accept(failure);
     }
 
-    /** Whether it is bound to a link. */
+    /** Returns whether the request is bound to a link. */
     boolean isBound() {
         return link != 0;
     }
 
-    /** Whether it may go over the link of that number. */
+    /** Returns whether the request may be sent on the link of this epoch. */
     boolean isFor(long number) {
         return link == 0 || link == number;
     }
 
     /**
-     * A message in a compact form that is no request: it has no id and no reply.
+     * Creates a binary message that has no id and no reply.
      *
-     * @param number tells it from others under way
+     * @param number distinguishes it from other such messages in flight
      */
     static Request told(String op, long number, Compact form) {
         Request told = op(op).compact(form, NOTHING);
-        // Requests have the even ones.
+        // Requests use the even transfer numbers.
         told.transfer = number << 1 | 1;
         return told;
     }
 
-    /** Gives up what the node does not know. */
+    /** Applies the link's terms, and falls back to JSON if the node lacks the needed feature. */
     void limitTo(Terms agreed) {
         terms = agreed;
         if (!feature.isEmpty() && !agreed.features().contains(feature)) {
@@ -182,7 +179,7 @@ final class Request {
         return new Request(op);
     }
 
-    /** An object inside a request. */
+    /** Creates an object to nest in a request. */
     static Request object() {
         return new Request("");
     }
@@ -197,7 +194,7 @@ final class Request {
         return this;
     }
 
-    /** These fields as well. */
+    /** Adds all given fields. */
     Request all(Map<String, ? extends @Nullable Object> more) {
         fields().putAll(more);
         return this;
@@ -244,16 +241,16 @@ final class Request {
         return op;
     }
 
-    /** Whether it has a compact form of its own. */
+    /** Returns whether the request has a binary form of its own. */
     boolean isCompact() {
         return compact != null;
     }
 
     /**
-     * Writes the message in its compact form.
+     * Writes the request into a binary frame.
      *
-     * @throws MpregRequestException if the form cannot say it; who calls takes back what was
-     *     written
+     * @throws MpregRequestException if it cannot be encoded; the caller must discard the partial
+     *     output
      */
     void write(BinaryWriter out, long id) {
         Compact form = compact;
@@ -269,23 +266,23 @@ final class Request {
         }
     }
 
-    /** The message in its compact form, without a frame's version. */
+    /** Returns the binary encoding, without the frame's version byte. */
     byte[] toBinary(long id) {
         BinaryWriter out = new BinaryWriter();
         write(out, id);
         return out.tail(1);
     }
 
-    /** Whether a message of so many bytes may go otherwise than as it stands. */
+    /** Returns whether a message of this size may need to be compressed, split or refused. */
     boolean isDressed(int size) {
         return size > terms.whole() || terms.packs(size);
     }
 
     /**
-     * A message of this request as it goes: packed if it is to be, in parts if it is too long.
+     * Compresses the message if the terms say so, and splits it if it is long.
      *
-     * @param message in compact form
-     * @throws MpregException if the node would not take it
+     * @param message the binary encoding of this request
+     * @throws MpregException if the message exceeds the node's limit
      */
     List<byte[]> dressed(byte[] message, long id) {
         terms.admit(op, message.length);
@@ -296,9 +293,9 @@ final class Request {
     }
 
     /**
-     * The message as an object.
+     * Returns the JSON encoding.
      *
-     * @throws MpregException if the node would not take it
+     * @throws MpregException if the message exceeds the node's limit
      */
     byte[] toFrame(long id) {
         spelling.run();

@@ -2,12 +2,12 @@ package io.mpreg.client;
 
 import java.util.concurrent.CompletionStage;
 
-/** Something that a node holds for a client only as long as they are connected. */
+/** A registration that the node keeps only while the client is connected. */
 interface Restorable {
 
-    /** Puts it in place again on a new link. */
+    /** Registers again on a new link. */
     CompletionStage<?> restore();
 
-    /** For people, such as {@code subscription 'c1'}. */
+    /** Returns a name for the log, such as {@code subscription 'c1'}. */
     String name();
 }

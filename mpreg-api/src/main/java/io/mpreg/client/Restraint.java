@@ -9,29 +9,30 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Heeds what nodes advise who are refused for want of room. Who sends now and then always asks the
- * node. But once so many more messages to a queue were refused than taken, further ones are refused
- * here until the advised time has passed: they would cost node, network and client more than they
- * would find room. Then some are let through, and two more for each that is taken, so that a client
- * comes back to its full pace as soon as there is room for it, and not all at once.
+ * Applies the retry delay that a node advises when a queue is full.
+ *
+ * <p>Occasional sends always reach the node. Once refusals clearly outnumber accepted messages,
+ * further sends to that queue are refused locally until the delay has passed, which spares node,
+ * network and client. Then a few probes are let through, and two more for each accepted message, so
+ * that the client regains its full rate quickly but not at once.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class Restraint {
 
-    /** How many refusals more than messages taken are no accident; how many try it again. */
+    /** The excess of refusals that starts a pause, and the number of probes after it. */
     private static final int MANY = 32;
 
-    /** For each message taken so many more are let through. */
+    /** Further sends allowed for each accepted message. */
     private static final int GROWTH = 2;
 
-    /** Who may send as many as that needs no attention. */
+    /** The allowance at which a queue is no longer tracked. */
     private static final int ENOUGH = 10_000;
 
-    /** How long those that try are waited for, in milliseconds. */
+    /** The time to wait for the replies to probes. */
     private static final long TRIAL_MS = 100;
 
-    /** How many queues are watched at most; what is sent to others goes to the node. */
+    /** The limit of tracked queues. Sends to other queues always reach the node. */
     private static final int MOST = 1024;
 
     private static final String ADVICE = "retryAfterMs";
@@ -43,20 +44,18 @@ final class Restraint {
         this.threads = threads;
     }
 
-    /**
-     * Whether no send was refused of late, so that nothing need be told of those that are taken.
-     */
+    /** Returns whether no queue is tracked, so that accepted sends need not be reported. */
     boolean isIdle() {
         return queues.isEmpty();
     }
 
-    /** The refusal of a send that is better not made now; null if it may go. */
+    /** Returns the local refusal of a send, or null if the send may proceed. */
     @Nullable RefusedStage<SendReceipt> refusal(String queue) {
         Standing known = queues.get(queue);
         return known == null ? null : known.refusal(threads.millis());
     }
 
-    /** The node has taken a message for a queue. */
+    /** Records that the node accepted a message. */
     void taken(String queue) {
         Standing known = queues.get(queue);
         if (known != null && known.taken()) {
@@ -64,7 +63,7 @@ final class Restraint {
         }
     }
 
-    /** The node has refused a message for a queue. */
+    /** Records that the node refused a message. */
     void refused(String queue, MpregException failure) {
         if (failure.code() == ErrorCode.LIMIT_REACHED
                 && failure.details().get(ADVICE) instanceof Number advice) {
@@ -78,19 +77,19 @@ final class Restraint {
         }
     }
 
-    /** How a queue has treated this client of late. */
+    /** The recent refusals and the allowance of one queue. */
     private static final class Standing {
 
-        /** How many more were refused than taken. */
+        /** Refused minus accepted messages. */
         private int balance;
 
-        /** How many may go to the node before more is known; no bound until the first hold. */
+        /** Remaining sends allowed; unlimited until the first pause. */
         private int left = Integer.MAX_VALUE;
 
-        /** When to try again, in the client's milliseconds. */
+        /** The end of the pause, in milliseconds of the monotonic clock. */
         private volatile long until = Long.MIN_VALUE;
 
-        /** Whether that is because some try it, and no more may until it is known how they fare. */
+        /** True if the pause only waits for the replies to probes. */
         private boolean trying;
 
         private volatile RefusedStage<SendReceipt> said;
@@ -105,7 +104,7 @@ final class Restraint {
 
         private synchronized boolean passes(long now) {
             if (trying) {
-                // Nobody has said anything for a while: some more may try.
+                // No reply came in time: allow more probes.
                 trying = false;
                 left = MANY;
             }
@@ -121,7 +120,9 @@ final class Restraint {
             return true;
         }
 
-        /* Whether there is no more reason to watch it. */
+        /*
+         * Returns whether the queue no longer needs tracking.
+         */
         synchronized boolean taken() {
             balance = Math.max(0, balance - 1);
             if (left == Integer.MAX_VALUE) {

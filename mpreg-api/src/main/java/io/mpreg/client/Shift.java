@@ -9,10 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the thread that reads a connection does besides: callbacks that have proven to be quick run
- * on it, as soon as it has read what was there, because to wake another thread takes longer than
- * they do. If one lasts after all, or waits for a reply, another thread takes the reading over, and
- * the one that is held up does not come back to it.
+ * Runs quick callbacks on the reader thread once it has read the available input, because waking
+ * another thread takes longer than they do. If such a callback runs long or waits for a reply, a
+ * new thread becomes the reader and the old one does not read again.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -20,22 +19,25 @@ final class Shift {
 
     private static final System.Logger LOG = System.getLogger(Shift.class.getName());
 
-    /** How often somebody looks whether the reading thread is held up. */
+    /** The interval at which the watchdog checks the reader thread. */
     private static final Duration LOOK = Duration.ofMillis(5);
 
-    /** After so many looks without anything to see nobody looks any more. */
+    /** Idle checks after which the watchdog stops. */
     private static final int IDLE = 20;
 
-    /** After that time a thread that waits is held up. */
+    /** The time after which a blocked reader is replaced. */
     private static final long WAITED_NANOS = 4_000_000;
 
-    /** After that time one that runs is; on a busy machine it may just have no processor. */
+    /**
+     * The time after which a running reader is replaced; longer, since it may only lack a
+     * processor.
+     */
     private static final long RUN_NANOS = 20_000_000;
 
     private static final Set<Thread.State> WAITING =
             EnumSet.of(Thread.State.BLOCKED, Thread.State.WAITING, Thread.State.TIMED_WAITING);
 
-    /** What is left then goes to other threads. */
+    /** The time for one round of callbacks. The rest go to callback threads. */
     private static final long BUDGET_NANOS = 1_000_000;
 
     private final ClientThreads threads;
@@ -54,9 +56,9 @@ final class Shift {
     private record Job(Runnable action, Quickness quickness) {}
 
     /**
-     * The calling thread reads from now on.
+     * Makes the calling thread the reader.
      *
-     * @param other lets another thread read instead; false if there is none
+     * @param other starts another reader; returns false if no thread is available
      */
     synchronized void begin(BooleanSupplier other) {
         relief = other;
@@ -64,7 +66,7 @@ final class Shift {
         reader = threads.sharesConnections() ? Thread.currentThread() : null;
     }
 
-    /** Runs a callback, here when everything is read, or on a thread for callbacks. */
+    /** Runs a callback on this thread after the current read, or on a callback thread. */
     void run(Runnable action, Quickness quickness) {
         if (Thread.currentThread() == reader && quickness.isQuick()) {
             synchronized (this) {
@@ -86,9 +88,9 @@ final class Shift {
     }
 
     /**
-     * Runs what has come together; on the reading thread.
+     * Runs the collected callbacks on the reader thread.
      *
-     * @return whether it still is the reading thread
+     * @return whether the calling thread is still the reader
      */
     boolean work() {
         if (reader == null) {
@@ -133,19 +135,21 @@ final class Shift {
         try {
             hand(job);
         } catch (RejectedExecutionException e) {
-            // The client is closing, or has too much to do: better late than never.
+            // The client is closing or overloaded; the callback must still run.
             job.action().run();
         }
     }
 
-    /** The calling thread is about to wait for something that comes over the connection. */
+    /** Signals that the calling thread is about to wait for input from the connection. */
     void blocks() {
         if (Thread.currentThread() == reader) {
             relieve(reader, true);
         }
     }
 
-    /* Lets another thread read, if what runs waits or has run for too long. */
+    /*
+     * Replaces a reader whose callback blocks or has run too long.
+     */
     private void relieve(@Nullable Thread held, boolean waits) {
         ArrayDeque<Job> left;
         synchronized (this) {

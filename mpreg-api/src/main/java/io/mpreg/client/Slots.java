@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Things by their numbers, which are given one after the other and soon taken back: in a ring,
- * without an object for each, and in a map where an older one still has its place there.
+ * A table for short-lived values with consecutive ids. Values lie in a ring, which allocates
+ * nothing; a value whose slot is still occupied goes to a map.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -26,7 +26,7 @@ final class Slots<T> {
     private final AtomicReferenceArray<@Nullable T> ring = new AtomicReferenceArray<>(RING);
     private final Map<Long, T> older = new ConcurrentHashMap<>();
 
-    /** So far apart that who adds and who takes out do not slow one another. */
+    /** Two counters, padded against false sharing. */
     private final AtomicLongArray counts = new AtomicLongArray(COUNTS);
 
     Slots(ToLongFunction<T> number) {
@@ -41,7 +41,7 @@ final class Slots<T> {
         }
     }
 
-    /** Takes it out; null if it is not there. */
+    /** Removes and returns a value; null if it is absent. */
     @Nullable T take(long id) {
         T thing = takeOneOfMany(id);
         if (thing != null) {
@@ -50,7 +50,7 @@ final class Slots<T> {
         return thing;
     }
 
-    /** The same, for who says {@link #took} when all are taken out. */
+    /** Removes a value without updating the size. Call {@link #took} after the batch. */
     @Nullable T takeOneOfMany(long id) {
         T thing = ring.get(slot(id));
         if (thing == null || number.applyAsLong(thing) != id) {
@@ -61,7 +61,7 @@ final class Slots<T> {
         return thing;
     }
 
-    /** So many were taken out. */
+    /** Subtracts a batch of removed values from the size. */
     void took(int many) {
         counts.addAndGet(TAKEN, many);
     }
@@ -71,12 +71,12 @@ final class Slots<T> {
     }
 
     int size() {
-        // What is taken was added before.
+        // Read the removals first, so that the size is never negative.
         long taken = counts.get(TAKEN);
         return (int) (counts.get(ADDED) - taken);
     }
 
-    /** A copy of what is there, in no order. */
+    /** Returns an unordered copy of the values. */
     List<T> all() {
         List<T> all = new ArrayList<>(older.values());
         for (int i = 0; i < RING; i++) {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to {@code ws} URLs without the JDK's client, which costs several threads' turns. */
+/** Connects to {@code ws} URLs without the JDK's client, which costs several thread hops. */
 final class SocketConnector {
 
     private static final int DEFAULT_PORT = 80;
@@ -38,7 +38,7 @@ final class SocketConnector {
         this.limit = limit;
     }
 
-    /** Whether it can connect there: not with encryption, nor through a proxy. */
+    /** Returns whether the URL needs neither TLS nor a proxy. */
     static boolean suits(URI url) {
         if (!"ws".equalsIgnoreCase(url.getScheme()) || Address.of(url).isEmpty()) {
             return false;

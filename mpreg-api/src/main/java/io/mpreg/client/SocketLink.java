@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames over a socket of its own, as a client of RFC 6455.
+ * An RFC 6455 client on a non-blocking socket.
  *
- * <p>What is sent gathers in one buffer. A lone request is written by the thread that makes it; if
- * there is more under way, the link's thread writes, and takes along what has come by the time it
- * gets to it. Nobody waits for the socket: what it does not take is written when it is ready.
+ * <p>Outgoing messages collect in one buffer. A single request is written by its caller; with more
+ * in flight, the link's thread writes them in batches. No thread blocks on a write: the remainder
+ * is written when the socket is ready.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. One thread of its own at a time reads,
- * and tells the receiver what comes.
+ * <p><b>Threads.</b> Safe for use by any number of threads. One dedicated thread at a time reads
+ * and notifies the receiver.
  */
 final class SocketLink implements Link, FrameReader.Sink {
 
@@ -27,10 +27,10 @@ final class SocketLink implements Link, FrameReader.Sink {
     private static final byte[] NOTHING = {};
     private static final long PARTING_MS = 2_000;
 
-    /** Frames written in one go before the thread looks for what has come. */
+    /** Frames written before the thread checks for input. */
     private static final int TURN = 4;
 
-    /** So many bytes in one turn are part of a stream rather than single replies. */
+    /** Bytes in one turn that indicate a stream rather than single replies. */
     private static final int MUCH = 8 * 1024;
 
     private final SocketChannel channel;
@@ -46,21 +46,23 @@ final class SocketLink implements Link, FrameReader.Sink {
     private volatile @Nullable Thread thread;
     private volatile boolean parting;
 
-    /** Whether the link's thread is to write. */
+    /** True if the link's thread has to write. */
     private volatile boolean owed;
 
-    /** Whether the link's thread sleeps, or is about to, and has to be woken. */
+    /** True if the link's thread sleeps, or is about to, and has to be woken. */
     private volatile boolean resting;
 
-    /** Whether much came or left in the last turn; of the link's thread. */
+    /** True if the last turn moved many bytes; confined to the link's thread. */
     private boolean busy;
 
-    /** Whether somebody writes or is to write; guarded by the lock. */
+    /** True while a thread is responsible for writing; guarded by the lock. */
     private boolean writing;
 
     /**
-     * @param channel is connected and has been upgraded
-     * @param binary whether the compact form was agreed upon
+     * Creates a link.
+     *
+     * @param channel a connected channel, after the handshake
+     * @param binary true if the binary form was negotiated
      */
     SocketLink(SocketChannel channel, Inbound inbound, ClientThreads threads, boolean binary)
             throws IOException {
@@ -121,7 +123,9 @@ final class SocketLink implements Link, FrameReader.Sink {
         }
     }
 
-    /* Whether the calling thread has to see to it that what waits is written. */
+    /*
+     * Returns whether the calling thread has become responsible for writing.
+     */
     private boolean begin() {
         if (writing) {
             return false;
@@ -137,7 +141,7 @@ final class SocketLink implements Link, FrameReader.Sink {
                     handOver();
                 }
             } catch (IOException e) {
-                // The thread that reads notices as well, and ends the link.
+                // The reader sees the failure too, and closes the link.
                 handOver();
             }
         } else {
@@ -147,14 +151,16 @@ final class SocketLink implements Link, FrameReader.Sink {
 
     private void handOver() {
         owed = true;
-        // Who does not sleep looks at what is owed before it does.
+        // A thread that is awake checks the flag before it sleeps.
         if (resting) {
             resting = false;
             selector.wakeup();
         }
     }
 
-    /* Writes the next frame; whether there is more. Only for the one who has begun to write. */
+    /*
+     * Writes the next frame and returns whether more is queued. Only for the responsible thread.
+     */
     private boolean writeOne() throws IOException {
         if (!queue.isUnderWay()) {
             synchronized (lock) {
@@ -176,7 +182,9 @@ final class SocketLink implements Link, FrameReader.Sink {
         }
     }
 
-    /* How many bytes that were. */
+    /*
+     * Returns the number of bytes written, or 0 if the socket is full.
+     */
     private long write() throws IOException {
         owed = false;
         long before = queue.written();
@@ -195,15 +203,17 @@ final class SocketLink implements Link, FrameReader.Sink {
     }
 
     /**
-     * Reads and writes until the link ends, or another thread does so instead; never throws.
+     * Reads and writes until the link closes or another thread takes over. Never throws.
      *
-     * @param early what came right behind the handshake
+     * @param early the bytes that arrived with the handshake response
      */
     void run(byte[] early) {
         serve(early);
     }
 
-    /* Only the first one gets what came early. */
+    /*
+     * Only the first reader gets the early bytes.
+     */
     private void serve(byte @Nullable [] early) {
         thread = Thread.currentThread();
         Turn last = Turn.LAST;
@@ -238,7 +248,9 @@ final class SocketLink implements Link, FrameReader.Sink {
         RELIEVED
     }
 
-    /* Another thread goes on; the present one notices when it comes back. */
+    /*
+     * Starts a new reader. The old one finds out when its callback returns.
+     */
     private boolean relieve() {
         Thread before = thread;
         thread = null;
@@ -285,15 +297,16 @@ final class SocketLink implements Link, FrameReader.Sink {
     }
 
     /*
-     * Where much came more follows. To let others have the processor for once costs less than to go to
-     * sleep and be woken, which the sender pays for, too. True if there is no reason to wait.
+     * In a stream more input follows soon. Yielding once is cheaper than sleeping and being woken, for the sender too. Returns true if there is work.
      */
     private boolean looksAgain() throws IOException {
         Thread.yield();
         return selector.selectNow() > 0 || owed || parting;
     }
 
-    /* The node wants to end it, or has: what can be said at once is said. */
+    /*
+     * Answers the node's close frame, as far as that is possible without waiting.
+     */
     private void answerClosing() throws IOException {
         CloseFrame closing = reader.closing();
         if (parting || closing == null) {
@@ -305,7 +318,7 @@ final class SocketLink implements Link, FrameReader.Sink {
             mine = begin() || owed;
         }
         for (int i = 0; mine && i < TURN; i++) {
-            // What waits goes before it.
+            // Queued frames precede the close frame.
             mine = writeOne() && !queue.isUnderWay();
         }
     }

@@ -6,16 +6,15 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Tells observers how the state of a connection changes: each change once, in the order in which
- * they happened, one at a time.
+ * Notifies observers of each change of the connection's state: once, in order, one at a time.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; observers run on threads for callbacks.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Observers run on callback threads.
  */
 final class StateNews {
 
     private static final System.Logger LOG = System.getLogger(StateNews.class.getName());
 
-    /** Far more changes than an observer can miss without being stuck. */
+    /** A capacity that only a stuck observer reaches. */
     private static final int WAITING = 10_000;
 
     private final List<Consumer<ConnectionState>> observers = new CopyOnWriteArrayList<>();
@@ -29,7 +28,7 @@ final class StateNews {
         observers.add(observer);
     }
 
-    /** Tells a change; on the calling thread where no other takes it any more. */
+    /** Reports a change, on the calling thread if no callback thread is available. */
     void changed(ConnectionState now) {
         for (Consumer<ConnectionState> observer : observers) {
             if (!mailbox.offer(() -> tell(observer, now))) {

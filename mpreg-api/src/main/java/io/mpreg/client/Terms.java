@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What client and node have agreed upon for a link.
+ * The features and limits negotiated for a link.
  *
- * @param features what the node knows of the compact form
- * @param packFrom from how many bytes on messages are packed; 0 for none
- * @param longest how many bytes a message may have, in parts if they are known
+ * @param features the optional binary features that the node supports
+ * @param packFrom the size in bytes from which messages are compressed; 0 for never
+ * @param longest the size limit of a message in bytes, over all its parts
  */
 record Terms(Set<String> features, int packFrom, long longest) {
 
-    /** Before the node has said anything. */
+    /** The terms before the reply to {@code hello}. */
     static final Terms NONE = new Terms(Set.of(), 0, Long.MAX_VALUE);
 
-    /** What a node lets a message have around its payload, if it comes in parts. */
+    /** The envelope that a node allows around a payload sent in parts. */
     private static final int AROUND = 64 << 10;
 
     static Terms of(Fields hello, int packFrom) {
@@ -42,19 +42,19 @@ record Terms(Set<String> features, int packFrom, long longest) {
         return features.contains(Feature.PARTS);
     }
 
-    /** Whether messages may refer to the one before them in their frame. */
+    /** Returns whether a message may refer to the previous message in its frame. */
     boolean refers() {
         return packFrom == 0 && features.contains(Feature.REFERENCES);
     }
 
-    /** From how many bytes on a message does not go as it stands. */
+    /** Returns the largest size that is neither split nor refused. */
     long whole() {
         return Math.min(PartForm.LONG, longest);
     }
 
     /**
-     * Lets a message pass that the node will take. It would refuse a longer one after all of it has
-     * been sent, or end the connection for it.
+     * Checks the size of a message before it is sent. The node would refuse an oversized message
+     * only after the transfer, or close the connection.
      *
      * @throws MpregException {@link ErrorCode#PAYLOAD_TOO_LARGE}
      */

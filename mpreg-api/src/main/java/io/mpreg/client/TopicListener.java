@@ -9,7 +9,7 @@ import io.mpreg.api.topic.MessageListener;
 import java.lang.reflect.Type;
 
 /**
- * A listener, and what it wants payloads to be.
+ * A subscription's listener and its payload type.
  *
  * @param codec converts in the listener's class loader
  */

@@ -12,7 +12,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Map;
 import javax.net.ssl.SSLException;
 
-/** Why a client has no connection, with what to do about it. */
+/** Explains failures to connect, with a hint at the remedy. */
 final class Unreached {
 
     private static final int UNAUTHORIZED = 401;
@@ -58,7 +58,7 @@ final class Unreached {
                 : "it does not answer as a node does: " + last;
     }
 
-    /** The failure of a handshake that a server has answered with a status of HTTP. */
+    /** The failure of a handshake that the server refused with an HTTP status. */
     static MpregException status(URI url, int status, boolean hasCredentials) {
         return switch (status) {
             case UNAUTHORIZED -> Failures.notAuthenticated(url, hasCredentials);

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 /**
  * The opening handshake of RFC 6455, from the client's side.
  *
- * @param subprotocol what the server chose
- * @param early what the server sent right behind its answer
+ * @param subprotocol the subprotocol that the server chose
+ * @param early the bytes that followed the server's response
  */
 record Upgrade(String subprotocol, byte[] early) {
 
@@ -31,10 +31,10 @@ record Upgrade(String subprotocol, byte[] early) {
     private static final Pattern STATUS = Pattern.compile("\\d{3}");
 
     /**
-     * Asks a server, on a socket that is connected and has a time limit for reads.
+     * Performs the handshake on a connected socket that has a read timeout.
      *
-     * @throws IOException if the server does not agree; the message says what it answered
-     * @throws io.mpreg.api.MpregException if the server answers with another status
+     * @throws IOException if the response is invalid; the message quotes it
+     * @throws io.mpreg.api.MpregException if the status is not 101
      */
     static Upgrade of(Socket socket, URI url, Optional<String> authorization, List<String> offered)
             throws IOException {
@@ -92,7 +92,9 @@ record Upgrade(String subprotocol, byte[] early) {
                 + "\r\n\r\n";
     }
 
-    /* What would end the line would be another header. */
+    /*
+     * A line break would inject another header.
+     */
     private static String line(String value) {
         if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0) {
             throw new IllegalArgumentException("the authorization has more than one line");

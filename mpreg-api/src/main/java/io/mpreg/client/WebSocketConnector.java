@@ -18,12 +18,12 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to one of several URLs, each in its turn: with a socket of its own where that is enough,
- * else with the JDK's client.
+ * Connects to several URLs in turn: with a plain socket where possible, otherwise with the JDK's
+ * client.
  */
 final class WebSocketConnector implements Connector {
 
-    /** Spoken where a node does not know the compact form. */
+    /** The subprotocol for nodes without the binary form. */
     private static final String JSON = "mpreg.v1.json";
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -95,8 +95,8 @@ final class WebSocketConnector implements Connector {
     }
 
     /**
-     * One for all links: its selector thread ends when nothing refers to it any more. Its tasks run
-     * on the threads for callbacks.
+     * One client serves all links. Its selector thread ends when it is garbage collected, and its
+     * tasks run on callback threads.
      */
     private HttpClient client() {
         HttpClient known = http;

@@ -9,10 +9,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Frames over a WebSocket of the JDK. */
+/** A link over the JDK's WebSocket client. */
 final class WebSocketLink implements Link, WebSocket.Listener {
 
-    /** The compact form of the protocol. */
+    /** The binary subprotocol. */
     static final String BINARY = "mpreg.v1.bin";
 
     private static final int MOST_FRAMES = 16_384;

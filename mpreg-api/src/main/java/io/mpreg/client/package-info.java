@@ -1,4 +1,7 @@
-/** The client that speaks the protocol of a node from any JVM. For application developers. */
+/**
+ * The remote client, which speaks a node's protocol from any JVM. Applications use the public types
+ * of this package; the subpackages are internal. Start at {@link io.mpreg.client.MpregClients}.
+ */
 @NullMarked
 package io.mpreg.client;
 
