@@ -2,6 +2,9 @@ package io.mpreg.client;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.link.BridgeConnector;
+import io.mpreg.client.link.WebSocketConnector;
 import java.util.Optional;
 
 /**
@@ -35,7 +38,7 @@ public final class MpregClients {
         return new ProtocolClient(
                         new WebSocketConnector(options, threads),
                         ClientSettings.of(options.application())
-                                .times(options.timeout(), options.patience())
+                                .timeouts(options.timeout(), options.patience())
                                 .packFrom(options.packFrom()),
                         threads,
                         options.codec()

@@ -13,6 +13,23 @@ import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.client.cache.RemoteCache;
+import io.mpreg.client.cache.SharedLoads;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.MessageBatch;
+import io.mpreg.client.connection.PushHandler;
+import io.mpreg.client.connection.RegistrationIds;
+import io.mpreg.client.link.Connector;
+import io.mpreg.client.monitor.RemoteMonitor;
+import io.mpreg.client.queue.QueueFrames;
+import io.mpreg.client.queue.RemoteQueues;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.Request;
+import io.mpreg.client.route.RemoteRouting;
+import io.mpreg.client.rpc.RemoteProviders;
+import io.mpreg.client.rpc.RemoteRpc;
+import io.mpreg.client.topic.RemoteTopics;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.QueueForm;
@@ -29,11 +46,11 @@ final class ProtocolClient implements RemoteMpregClient {
     private final ApplicationCodec codec;
     private final RemoteTopics topics;
     private final RemoteQueues queues;
-    private final Providers providers;
+    private final RemoteProviders providers;
     private final RemoteRpc rpc;
     private final RemoteMonitor monitor;
     private final RemoteRouting routing;
-    private final Flights flights = new Flights();
+    private final SharedLoads loads = new SharedLoads();
 
     ProtocolClient(
             Connector connector,
@@ -42,10 +59,10 @@ final class ProtocolClient implements RemoteMpregClient {
             ApplicationCodec codec) {
         this.connection = new Connection(connector, settings, threads);
         this.codec = codec;
-        Ids ids = new Ids();
+        RegistrationIds ids = new RegistrationIds();
         this.topics = new RemoteTopics(connection, codec, ids, settings.window());
         this.queues = new RemoteQueues(connection, codec, ids);
-        this.providers = new Providers(connection, codec);
+        this.providers = new RemoteProviders(connection, codec);
         this.rpc = new RemoteRpc(connection, codec, providers);
         this.monitor = new RemoteMonitor(connection);
         this.routing = new RemoteRouting(connection);
@@ -55,14 +72,14 @@ final class ProtocolClient implements RemoteMpregClient {
     /** Starts connecting. Requests wait for the connection. */
     ProtocolClient start() {
         connection.start(
-                new Pushes() {
+                new PushHandler() {
                     @Override
                     public void push(String op, Fields frame) {
                         ProtocolClient.this.push(op, frame);
                     }
 
                     @Override
-                    public void messages(List<Bundle> messages) {
+                    public void messages(List<MessageBatch> messages) {
                         topics.messages(messages);
                     }
 
@@ -91,7 +108,7 @@ final class ProtocolClient implements RemoteMpregClient {
                     LOG.log(
                             System.Logger.Level.WARNING,
                             "the node refuses a frame: {0}",
-                            Failures.of(frame).toString());
+                            ClientFailures.of(frame).toString());
             default -> LOG.log(System.Logger.Level.DEBUG, "ignores a push of op {0}", op);
         }
     }
@@ -116,7 +133,7 @@ final class ProtocolClient implements RemoteMpregClient {
         if (region.isEmpty()) {
             throw MpregRequestException.field("region", "must not be empty");
         }
-        return new RemoteCache(region, connection, codec, flights);
+        return new RemoteCache(region, connection, codec, loads);
     }
 
     @Override
@@ -147,7 +164,7 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public NodeInfo node() {
         if (connection.state() != ConnectionState.CONNECTED) {
-            Failures.await(connection.request(Request.op("ping")));
+            ClientFailures.await(connection.request(Request.op("ping")));
         }
         return connection.node();
     }

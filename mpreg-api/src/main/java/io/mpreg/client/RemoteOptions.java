@@ -2,6 +2,7 @@ package io.mpreg.client;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.client.link.Address;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;

@@ -7,6 +7,11 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.client.cache.SharedLoads;
+import io.mpreg.client.connection.Backoff;
+import io.mpreg.client.connection.Mailbox;
+import io.mpreg.client.connection.RegistrationIds;
+import io.mpreg.client.request.ClientFailures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -77,14 +82,14 @@ class ClientPartsTest {
 
     @Test
     void idsAreTheCallersOrNew() {
-        Ids ids = new Ids();
+        RegistrationIds ids = new RegistrationIds();
         assertThat(ids.of(Optional.of("mine"), "c")).isEqualTo("mine");
         assertThat(ids.of(Optional.empty(), "c")).isNotEqualTo(ids.of(Optional.empty(), "c"));
     }
 
     @Test
     void whoMissesAtTheSameTimeLoadsOnce() {
-        Flights flights = new Flights();
+        SharedLoads flights = new SharedLoads();
         Payload outer =
                 flights.join(
                         "r", "k", "", () -> flights.join("r", "k", "", () -> Payload.json("1")));
@@ -108,9 +113,9 @@ class ClientPartsTest {
     @Test
     void failuresAreUnwrapped() {
         MpregException known = MpregException.of(ErrorCode.CONFLICT, "x");
-        assertThat(Failures.unwrapped(new CompletionException(new ExecutionException(known))))
+        assertThat(ClientFailures.unwrapped(new CompletionException(new ExecutionException(known))))
                 .isSameAs(known);
-        assertThat(Failures.unwrapped(new IllegalStateException("x")).code())
+        assertThat(ClientFailures.unwrapped(new IllegalStateException("x")).code())
                 .isEqualTo(ErrorCode.INTERNAL);
     }
 

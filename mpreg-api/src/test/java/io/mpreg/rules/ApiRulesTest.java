@@ -1,12 +1,16 @@
 package io.mpreg.rules;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -16,6 +20,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.client.ClientThreads;
+import io.mpreg.client.ConnectionState;
+import io.mpreg.client.Credentials;
+import io.mpreg.client.RemoteOptions;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.time.Instant;
@@ -30,6 +38,15 @@ class ApiRulesTest {
 
     private static final String CDI = "io.mpreg.api.cdi..";
     private static final String JSONB = "io.mpreg.api.codec.jsonb..";
+    private static final String CLIENT_INTERNALS = "io.mpreg.client.*..";
+    private static final String[] CLIENT_SYSTEMS = {
+        "io.mpreg.client.topic",
+        "io.mpreg.client.queue",
+        "io.mpreg.client.rpc",
+        "io.mpreg.client.cache",
+        "io.mpreg.client.monitor",
+        "io.mpreg.client.route"
+    };
 
     @ArchTest
     static final ArchRule onlyCdiAndJsonbSeeJakarta =
@@ -91,6 +108,71 @@ class ApiRulesTest {
                                             "io.mpreg..",
                                             "org.jspecify..")
                                     .and(not(resideInAPackage(CDI))));
+
+    @ArchTest
+    static final ArchRule clientPackagesPointOneWay =
+            layeredArchitecture()
+                    .consideringOnlyDependenciesInLayers()
+                    .layer("systems")
+                    .definedBy(CLIENT_SYSTEMS)
+                    .layer("connection")
+                    .definedBy("io.mpreg.client.connection")
+                    .layer("link")
+                    .definedBy("io.mpreg.client.link")
+                    .layer("request")
+                    .definedBy("io.mpreg.client.request")
+                    .whereLayer("systems")
+                    .mayNotBeAccessedByAnyLayer()
+                    .whereLayer("connection")
+                    .mayOnlyBeAccessedByLayers("systems")
+                    .whereLayer("link")
+                    .mayOnlyBeAccessedByLayers("connection");
+
+    @ArchTest
+    static final ArchRule clientSystemsAreIndependent =
+            slices().matching("io.mpreg.client.(*)..")
+                    .should()
+                    .notDependOnEachOther()
+                    .ignoreDependency(alwaysTrue(), not(resideInAnyPackage(CLIENT_SYSTEMS)));
+
+    /** The one allowed cycle: these released types cannot move to a leaf package. */
+    @ArchTest
+    static final ArchRule clientInternalsUseOnlyTheReleasedSettings =
+            noClasses()
+                    .that(resideInAPackage(CLIENT_INTERNALS))
+                    .should()
+                    .dependOnClassesThat(
+                            resideInAPackage("io.mpreg.client")
+                                    .and(
+                                            not(
+                                                    belongToAnyOf(
+                                                            ClientThreads.class,
+                                                            ConnectionState.class,
+                                                            Credentials.class,
+                                                            RemoteOptions.class))));
+
+    @ArchTest
+    static final ArchRule clientInternalsAreHidden =
+            noClasses()
+                    .that(not(resideInAPackage("io.mpreg.client..")))
+                    .should()
+                    .dependOnClassesThat(resideInAPackage(CLIENT_INTERNALS));
+
+    @ArchTest
+    static final ArchRule concurrentNeedsOnlyTheJdk =
+            classes()
+                    .that(resideInAPackage("io.mpreg.concurrent"))
+                    .should()
+                    .onlyDependOnClassesThat(
+                            resideInAnyPackage("java..", "org.jspecify..", "io.mpreg.concurrent"));
+
+    @ArchTest
+    static final ArchRule wireKnowsNoClient =
+            noClasses()
+                    .that(resideInAPackage("io.mpreg.wire.."))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("io.mpreg.client..", CDI);
 
     @ArchTest
     static final ArchRule theOnlyStaticStateIsTheRegistry =

@@ -20,6 +20,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;

@@ -10,6 +10,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeIdentity;
 import io.mpreg.engine.node.NodeSettings;

@@ -1,6 +1,9 @@
 package io.mpreg.client;
 
 import io.mpreg.api.Attachment;
+import io.mpreg.client.link.BatchFormat;
+import io.mpreg.client.link.Connector;
+import io.mpreg.client.link.Link;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.session.Session;
@@ -15,7 +18,7 @@ record Wire(LocalNode node, Dialect dialect) implements Connector {
 
     @Override
     public CompletionStage<Link> open(Link.Inbound inbound) {
-        Join join = dialect == Dialect.BINARY ? Join.BINARY : Join.JSON;
+        BatchFormat join = dialect == Dialect.BINARY ? BatchFormat.BINARY : BatchFormat.JSON;
         Channel channel =
                 new Channel() {
                     @Override

@@ -1,0 +1,507 @@
+package io.mpreg.client.connection;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.spi.RefusedStage;
+import io.mpreg.client.ClientThreads;
+import io.mpreg.client.ConnectionState;
+import io.mpreg.client.link.Connector;
+import io.mpreg.client.link.Link;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.LinkTerms;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Feature;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests and replies over one link at a time. When the link breaks, the connection opens a new
+ * one and restores all registrations.
+ *
+ * <p>Without a link, a request waits for one for a limited time. A request in flight fails when its
+ * link breaks, because the node may have carried it out.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class Connection implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(Connection.class.getName());
+
+    private static final String LOST = "the connection is lost";
+    private final Connector connector;
+    private final ClientSettings settings;
+    private final ClientThreads threads;
+    private final PendingRequests pending;
+    private final Backoff backoff;
+    private final RestorableSet registrations = new RestorableSet();
+    private final StateObservers observers;
+    private final Object lock = new Object();
+    private volatile PushHandler pushes = PushHandler.NONE;
+    private volatile ConnectionState state = ConnectionState.CONNECTING;
+    private volatile NodeInfo node = HelloReply.UNKNOWN;
+    private volatile long epoch;
+    private @Nullable Attempt current;
+
+    /** The current attempt, once it is ready for the application's requests. */
+    private volatile @Nullable Attempt usable;
+
+    private Runnable retry = () -> {};
+
+    /** The reason for having no link. */
+    private volatile MpregException lastFailure =
+            ClientFailures.unavailable("it has not answered yet");
+
+    public Connection(Connector connector, ClientSettings settings, ClientThreads threads) {
+        this.connector = connector;
+        this.settings = settings;
+        this.threads = threads;
+        this.observers = new StateObservers(threads.callbacks());
+        this.pending = new PendingRequests(settings.openRequests(), threads);
+        this.backoff = new Backoff(settings.firstRetry(), settings.longestRetry());
+    }
+
+    /** Starts connecting. */
+    public void start(PushHandler target) {
+        pushes = target;
+        connect();
+    }
+
+    public ConnectionState state() {
+        return state;
+    }
+
+    public NodeInfo node() {
+        return node;
+    }
+
+    public Connector connector() {
+        return connector;
+    }
+
+    public ClientThreads threads() {
+        return threads;
+    }
+
+    /** Returns whether the node on the current link supports an optional feature. */
+    public boolean supports(String feature) {
+        Attempt attempt = usable;
+        return attempt != null && attempt.terms.features().contains(feature);
+    }
+
+    /** Returns the number of the current link. Ids received on one link are invalid on the next. */
+    public long epoch() {
+        return epoch;
+    }
+
+    int open() {
+        return pending.size();
+    }
+
+    public void observe(Consumer<ConnectionState> observer) {
+        observers.observe(observer);
+    }
+
+    /** Returns the registrations that are restored on each new link. */
+    public RestorableSet registrations() {
+        return registrations;
+    }
+
+    /**
+     * Sends a request. The stage completes on the reader thread, so do not give it to an
+     * application.
+     */
+    public CompletionStage<Fields> request(Request request) {
+        return request(request, settings.timeout());
+    }
+
+    public CompletionStage<Fields> request(Request request, Duration timeout) {
+        Reply.Raw reply = new Reply.Raw(this::beforeBlocking);
+        MpregException refusal = begin(request, timeout, reply);
+        return refusal == null ? reply : new RefusedStage<>(refusal);
+    }
+
+    /**
+     * Sends a request and maps its reply. The stage completes as a callback under the caller's
+     * correlation id, or at once if the client refuses the request.
+     */
+    public <T> CompletionStage<T> ask(Request request, Function<Fields, T> made) {
+        return ask(request, settings.timeout(), made);
+    }
+
+    /** Like {@link #ask(Request, Function)}, with a timeout of its own. */
+    public <T> CompletionStage<T> ask(Request request, Duration timeout, Function<Fields, T> made) {
+        return begun(
+                request,
+                timeout,
+                new Reply.Mapped<>(this, reply -> made.apply(Reply.fields(reply))));
+    }
+
+    private <T> CompletionStage<T> begun(Request request, Duration timeout, Reply.Mapped<T> reply) {
+        MpregException refusal = begin(request, timeout, reply);
+        return refusal == null ? reply : new RefusedStage<>(refusal);
+    }
+
+    /**
+     * Sends a message that has no reply, unless its link has closed.
+     *
+     * @param since the {@link #epoch} of the link
+     * @param alone true if no further message is expected soon
+     * @throws MpregException if the link refuses the message
+     */
+    public void sendOneWay(long since, Request message, boolean alone) {
+        Attempt attempt = usable;
+        if (attempt != null && attempt.number == since) {
+            attempt.sendOneWay(message, alone);
+        }
+    }
+
+    /*
+     * Returns the refusal, or null if the request was accepted.
+     */
+    private @Nullable MpregException begin(Request request, Duration timeout, Reply reply) {
+        if (state == ConnectionState.CLOSED) {
+            return ClientFailures.unavailable("the client to " + connector.target() + " is closed");
+        }
+        try {
+            Attempt attempt = usable;
+            if (attempt == null && isTooLate(request)) {
+                return ClientFailures.unavailable(LOST);
+            }
+            PendingRequests.Entry entry = pending.add(request, timeout, reply, attempt);
+            if (attempt != null) {
+                attempt.sendClaimed(entry);
+            } else {
+                entry.park(settings.connectTimeout(), connector.target(), () -> lastFailure);
+                recheck(entry);
+            }
+            return null;
+        } catch (MpregException e) {
+            return e;
+        }
+    }
+
+    /** Runs a callback on a callback thread, or on the reader thread if it is quick. */
+    public void run(Runnable action, InlineEligibility eligibility) {
+        Attempt attempt = usable;
+        if (attempt != null) {
+            attempt.leader.run(action, eligibility);
+        } else {
+            threads.callbacks().execute(action);
+        }
+    }
+
+    /** Signals that the calling thread is about to wait for a reply. */
+    void beforeBlocking() {
+        Attempt attempt = usable;
+        if (attempt != null) {
+            attempt.leader.beforeBlocking();
+        }
+    }
+
+    /*
+     * Returns whether the request is bound to a closed link, as opposed to one that is not ready yet.
+     */
+    private boolean isTooLate(Request request) {
+        synchronized (lock) {
+            return current == null ? request.isBound() : !request.isFor(current.number);
+        }
+    }
+
+    /** Closes the current link as if it had broken. */
+    void dropLink() {
+        Attempt attempt = usable;
+        if (attempt != null) {
+            attempt.end();
+        }
+    }
+
+    /**
+     * Sends a request that restores a registration, before the link is ready for other requests.
+     */
+    public CompletionStage<Fields> requestEarly(Request request) {
+        Attempt attempt;
+        synchronized (lock) {
+            attempt = current;
+        }
+        return attempt == null
+                ? CompletableFuture.failedFuture(ClientFailures.unavailable(LOST))
+                : attempt.direct(request);
+    }
+
+    /** A link may have opened, or the client closed, while the request was being parked. */
+    private void recheck(PendingRequests.Entry entry) {
+        Attempt attempt = usable;
+        if (attempt != null) {
+            attempt.sendOnce(entry);
+        } else if (state == ConnectionState.CLOSED) {
+            entry.fail(ClientFailures.unavailable("the client is closed"));
+        }
+    }
+
+    private void connect() {
+        Attempt attempt;
+        synchronized (lock) {
+            if (state == ConnectionState.CLOSED) {
+                return;
+            }
+            attempt = new Attempt(++epoch);
+            current = attempt;
+        }
+        CompletionStage<Link> opening;
+        try {
+            opening = connector.open(attempt);
+        } catch (RuntimeException e) {
+            attempt.closed(String.valueOf(e.getMessage()));
+            return;
+        }
+        opening.whenComplete(
+                (link, failure) -> {
+                    if (failure != null) {
+                        MpregException why = ClientFailures.unwrapped(failure);
+                        attempt.closed(why.getMessage());
+                        lastFailure = why;
+                        refused(why);
+                    } else {
+                        attempt.opened(link);
+                    }
+                });
+    }
+
+    /** Fails waiting requests at once if waiting cannot help, as with wrong credentials. */
+    private void refused(MpregException why) {
+        if (why.code() != ErrorCode.UNAVAILABLE && why.code() != ErrorCode.INTERNAL) {
+            pending.all().forEach(entry -> entry.fail(why));
+        }
+    }
+
+    @Override
+    public void close() {
+        Attempt last;
+        synchronized (lock) {
+            if (state == ConnectionState.CLOSED) {
+                return;
+            }
+            state = ConnectionState.CLOSED;
+            observers.changed(ConnectionState.CLOSED);
+            last = current;
+            current = null;
+            usable = null;
+            retry.run();
+        }
+        if (last != null) {
+            last.end();
+        }
+        pending.all()
+                .forEach(entry -> entry.fail(ClientFailures.unavailable("the client is closed")));
+    }
+
+    /** The life of one link, from the attempt to open it. */
+    private final class Attempt implements Link.Inbound {
+
+        private final long number;
+        private volatile @Nullable Link link;
+        private volatile boolean over;
+        private final LeaderFollower leader = new LeaderFollower(threads);
+        private final FrameDispatcher dispatcher =
+                new FrameDispatcher(pending, pushes, leader, connector.target(), () -> !over);
+        private final Heartbeat heartbeat =
+                new Heartbeat(
+                        threads,
+                        settings.missedBeats(),
+                        connector.target(),
+                        () -> direct(Request.op("ping")),
+                        this::end);
+
+        /** The heartbeat interval, which the client adopts from the node. */
+        private volatile Duration heartbeatInterval = settings.heartbeat();
+
+        private volatile LinkTerms terms = LinkTerms.NONE;
+
+        Attempt(long number) {
+            this.number = number;
+        }
+
+        void opened(Link made) {
+            link = made;
+            if (over) {
+                made.close();
+                return;
+            }
+            Request hello =
+                    Request.op("hello")
+                            .with("client", settings.application())
+                            .with("packFrom", settings.packFrom())
+                            .unlessEmpty("features", made.isBinary() ? Feature.ALL : List.of());
+            direct(hello)
+                    .thenAccept(this::greeted)
+                    .thenCompose(ignored -> registrations.restoreAll(connector.target()))
+                    .whenComplete(
+                            (done, failure) -> {
+                                if (failure == null) {
+                                    ready(made);
+                                } else {
+                                    LOG.log(
+                                            System.Logger.Level.DEBUG,
+                                            "the greeting failed",
+                                            failure);
+                                    end("the node did not greet: " + failure.getMessage());
+                                }
+                            });
+        }
+
+        private void greeted(Fields reply) {
+            HelloReply greeting = HelloReply.of(reply, heartbeatInterval, settings.packFrom());
+            node = greeting.node();
+            heartbeatInterval = greeting.heartbeat();
+            terms = greeting.terms();
+        }
+
+        private void ready(Link made) {
+            synchronized (lock) {
+                if (current != this || over) {
+                    made.close();
+                    return;
+                }
+                state = ConnectionState.CONNECTED;
+                // Under the lock, so that observers see the changes in order.
+                observers.changed(ConnectionState.CONNECTED);
+                usable = this;
+                backoff.reset();
+            }
+            heartbeat.start(heartbeatInterval);
+            for (PendingRequests.Entry entry : pending.all()) {
+                sendOnce(entry);
+            }
+        }
+
+        /** Sends a request of the connection itself, even if the link is not ready. */
+        private CompletionStage<Fields> direct(Request request) {
+            Reply.Raw reply = new Reply.Raw(Connection.this::beforeBlocking);
+            sendOnce(pending.addAlways(request, settings.timeout(), reply));
+            return reply;
+        }
+
+        void sendOnce(PendingRequests.Entry entry) {
+            if (entry.claim()) {
+                sendClaimed(entry);
+            }
+        }
+
+        void sendClaimed(PendingRequests.Entry entry) {
+            if (entry.isFor(number)) {
+                send(entry);
+            } else {
+                entry.fail(ClientFailures.unavailable(LOST));
+            }
+        }
+
+        void send(PendingRequests.Entry entry) {
+            Link way = link;
+            if (way == null || over) {
+                entry.fail(ClientFailures.unavailable(LOST));
+                return;
+            }
+            entry.sending(this);
+            try {
+                entry.sendOver(way, terms);
+            } catch (MpregException e) {
+                entry.fail(e);
+            }
+            if (over) {
+                entry.fail(ClientFailures.unavailable(LOST));
+            }
+        }
+
+        void sendOneWay(Request message, boolean alone) {
+            Link way = link;
+            if (way != null && !over) {
+                message.limitTo(terms);
+                way.send(message, 0, alone);
+            }
+        }
+
+        @Override
+        public void reads(BooleanSupplier other) {
+            leader.begin(other);
+        }
+
+        @Override
+        public boolean hasRead() {
+            return leader.work();
+        }
+
+        @Override
+        public void frame(byte[] utf8) {
+            heartbeat.heard();
+            dispatcher.frame(utf8);
+        }
+
+        @Override
+        public void binary(byte[] array, int from, int to) {
+            heartbeat.heard();
+            dispatcher.binary(array, from, to);
+        }
+
+        void end() {
+            end("closed by the client");
+        }
+
+        private void end(String reason) {
+            Link way = link;
+            closed(reason);
+            if (way != null) {
+                way.close();
+            }
+        }
+
+        @Override
+        public void closed(String reason) {
+            boolean wasOpen;
+            synchronized (lock) {
+                if (over) {
+                    return;
+                }
+                over = true;
+                lastFailure = ClientFailures.unavailable(reason);
+                heartbeat.stop();
+                wasOpen = state == ConnectionState.CONNECTED && current == this;
+                if (wasOpen) {
+                    observers.changed(ConnectionState.CONNECTING);
+                }
+                if (state != ConnectionState.CLOSED && current == this) {
+                    state = ConnectionState.CONNECTING;
+                    current = null;
+                    usable = null;
+                    Duration wait = backoff.next();
+                    retry = threads.after(wait, Connection.this::connect);
+                }
+            }
+            for (PendingRequests.Entry entry : pending.all()) {
+                if (entry.isCarriedBy(this)) {
+                    entry.fail(
+                            ClientFailures.unavailable(
+                                    "the connection to "
+                                            + connector.target()
+                                            + " was lost: "
+                                            + reason));
+                }
+            }
+            if (wasOpen) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "connection {0} to {1} is lost: {2}",
+                        number,
+                        connector.target(),
+                        reason);
+            }
+        }
+    }
+}

@@ -1,0 +1,301 @@
+package io.mpreg.client.connection;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.client.request.BinaryReplies;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Assembly;
+import io.mpreg.wire.bin.BinaryException;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PartForm;
+import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.Texts;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.JsonPieces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes the frames of one link, and passes replies to their requests and pushes to the push
+ * handler.
+ *
+ * <p><b>Threads.</b> One frame at a time.
+ */
+final class FrameDispatcher {
+
+    private static final System.Logger LOG = System.getLogger(FrameDispatcher.class.getName());
+
+    /** A payload of 64 MiB plus its envelope. */
+    private static final long MAX_ASSEMBLED_BYTES = 96L << 20;
+
+    private final PendingRequests pending;
+    private final PushHandler pushes;
+    private final LeaderFollower leader;
+    private final InlineEligibility eligibility = new InlineEligibility();
+    private final String target;
+    private final BooleanSupplier isOpen;
+    private final Assembly parts = new Assembly(MAX_ASSEMBLED_BYTES);
+    private final Texts texts = new Texts();
+
+    /** Replies of the current frame that a callback thread has to complete. */
+    private @Nullable ReplyBatch replies;
+
+    private final PublishForm.Receipts receipt = this::published;
+
+    /** Number of receipts in the current run that matched a pending request. */
+    private int taken;
+
+    /**
+     * Creates the dispatcher of a link.
+     *
+     * @param isOpen false once pushes are to be ignored
+     */
+    FrameDispatcher(
+            PendingRequests pending,
+            PushHandler pushes,
+            LeaderFollower leader,
+            String target,
+            BooleanSupplier isOpen) {
+        this.pending = pending;
+        this.pushes = pushes;
+        this.leader = leader;
+        this.target = target;
+        this.isOpen = isOpen;
+    }
+
+    /** Handles a JSON frame: one object or an array of objects. */
+    void frame(byte[] utf8) {
+        text(utf8);
+        completeReplies();
+    }
+
+    private void text(byte[] utf8) {
+        Object tree;
+        try {
+            tree = Json.message(utf8);
+        } catch (JsonException e) {
+            JsonPieces.of(utf8).forEach(this::piece);
+            return;
+        }
+        if (tree instanceof List<?> batch) {
+            batch.forEach(this::one);
+        } else {
+            one(tree);
+        }
+    }
+
+    /*
+     * Handles one element of an unreadable frame. An unreadable reply fails only its own request.
+     */
+    private void piece(byte[] utf8) {
+        try {
+            one(Json.message(utf8));
+        } catch (JsonException e) {
+            PendingRequests.Entry entry =
+                    JsonPieces.text(utf8, "id").map(pending::take).orElse(null);
+            if (entry == null) {
+                logUnhandled(e);
+            } else {
+                collect(entry.arrived(ClientFailures.unreadable(e)));
+            }
+        }
+    }
+
+    /** Handles a binary frame. */
+    void binary(byte[] array, int from, int to) {
+        List<MessageBatch> messages = new ArrayList<>(0);
+        try {
+            messages(new BinaryReader(array, from, to, texts), messages);
+        } catch (BinaryException e) {
+            logUnhandled(e);
+        }
+        flushMessages(messages);
+        completeReplies();
+    }
+
+    private void messages(BinaryReader in, List<MessageBatch> messages) {
+        int type;
+        while ((type = in.next()) >= 0) {
+            try {
+                message(type, in, messages);
+            } catch (BinaryException | MpregException e) {
+                logUnhandled(e);
+            }
+        }
+    }
+
+    private void message(int type, BinaryReader in, List<MessageBatch> messages) {
+        switch (type) {
+            case MessageType.JSON -> {
+                flushMessages(messages);
+                text(in.rest());
+            }
+            case MessageType.PUBLISHED,
+                    MessageType.SENT,
+                    MessageType.ACKED,
+                    MessageType.ALL_ACKED,
+                    MessageType.RESULT ->
+                    replied(in, type);
+            case MessageType.PUBLISHED_RUN -> published(in);
+            case MessageType.DELIVERY -> {
+                flushMessages(messages);
+                delivered(QueueForm.pushed(in));
+            }
+            case MessageType.MESSAGE, MessageType.MESSAGES ->
+                    add(PublishForm.shared(in, type), messages);
+            case MessageType.INVOKE -> {
+                flushMessages(messages);
+                invoked(InvokeForm.invoked(in));
+            }
+            case MessageType.PACKED ->
+                    messages(
+                            new BinaryReader(
+                                    PackForm.unpack(PackForm.read(in), MAX_ASSEMBLED_BYTES), texts),
+                            messages);
+            case MessageType.PART -> {
+                byte[] whole = parts.take(PartForm.part(in));
+                if (whole != null) {
+                    messages(new BinaryReader(whole, texts), messages);
+                }
+            }
+            default -> LOG.log(System.Logger.Level.DEBUG, "ignores a message {0}", type);
+        }
+    }
+
+    private static void add(PublishForm.Shared shared, List<MessageBatch> messages) {
+        MessageBatch last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
+        if (last == null || !last.subscriptions().equals(shared.subscriptions())) {
+            last = new MessageBatch(shared.subscriptions());
+            messages.add(last);
+        }
+        last.messages().add(shared.message());
+    }
+
+    /*
+     * Completes all replies of a frame in one callback.
+     */
+    private void completeReplies() {
+        ReplyBatch batch = replies;
+        if (batch == null) {
+            return;
+        }
+        replies = null;
+        try {
+            leader.run(batch, eligibility);
+        } catch (RejectedExecutionException e) {
+            batch.run();
+        }
+    }
+
+    private void replied(BinaryReader in, int type) {
+        PendingRequests.Entry entry = pending.take(in.number());
+        Object reply;
+        try {
+            reply = BinaryReplies.read(type, in);
+        } catch (BinaryException | MpregException e) {
+            reply = ClientFailures.unreadable(e);
+        }
+        if (entry != null) {
+            collect(entry.arrived(reply));
+        }
+    }
+
+    private void published(BinaryReader in) {
+        taken = 0;
+        try {
+            PublishForm.receipts(in, receipt);
+        } finally {
+            pending.countTaken(taken);
+        }
+    }
+
+    private void published(long id, PublishReceipt of) {
+        PendingRequests.Entry entry = pending.takeUncounted(id);
+        if (entry != null) {
+            taken++;
+            collect(entry.arrived(of));
+        }
+    }
+
+    private void collect(@Nullable Reply waiting) {
+        if (waiting != null) {
+            ReplyBatch batch = replies;
+            if (batch == null) {
+                batch = new ReplyBatch();
+                replies = batch;
+            }
+            batch.add(waiting);
+        }
+    }
+
+    private void invoked(InvokeForm.Invoked invoked) {
+        try {
+            if (isOpen.getAsBoolean()) {
+                pushes.invocation(invoked);
+            }
+        } catch (MpregException | RejectedExecutionException e) {
+            logUnhandled(e);
+        }
+    }
+
+    private void delivered(QueueForm.Pushed delivery) {
+        try {
+            if (isOpen.getAsBoolean()) {
+                pushes.delivery(delivery);
+            }
+        } catch (MpregException | RejectedExecutionException e) {
+            logUnhandled(e);
+        }
+    }
+
+    /*
+     * Called before any other push, so that pushes keep their order.
+     */
+    private void flushMessages(List<MessageBatch> messages) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        List<MessageBatch> batch = List.copyOf(messages);
+        messages.clear();
+        try {
+            if (isOpen.getAsBoolean()) {
+                pushes.messages(batch);
+            }
+        } catch (MpregException | RejectedExecutionException e) {
+            logUnhandled(e);
+        }
+    }
+
+    private void one(@Nullable Object tree) {
+        try {
+            Fields frame = Fields.of(tree);
+            if (frame.has("id")) {
+                PendingRequests.Entry entry = pending.take(frame.text("id"));
+                if (entry != null) {
+                    collect(entry.answered(frame));
+                }
+            } else if (isOpen.getAsBoolean()) {
+                pushes.push(frame.text("op"), frame);
+            }
+        } catch (MpregException | RejectedExecutionException e) {
+            logUnhandled(e);
+        }
+    }
+
+    private void logUnhandled(RuntimeException e) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "a message from {0} could not be handled: {1}",
+                target,
+                e.getMessage());
+    }
+}

@@ -1,0 +1,42 @@
+package io.mpreg.client.connection;
+
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.QueueForm;
+import java.util.List;
+
+/**
+ * The receiver of pushes: messages that the node sends without a request.
+ *
+ * <p><b>Threads.</b> Called on the reader thread; must not block.
+ */
+public interface PushHandler {
+
+    /** Ignores all pushes. */
+    PushHandler NONE =
+            new PushHandler() {
+                @Override
+                public void push(String op, Fields frame) {}
+
+                @Override
+                public void messages(List<MessageBatch> messages) {}
+
+                @Override
+                public void delivery(QueueForm.Pushed delivery) {}
+
+                @Override
+                public void invocation(InvokeForm.Invoked invoked) {}
+            };
+
+    /** Receives a JSON push. */
+    void push(String op, Fields frame);
+
+    /** Receives messages for subscriptions. */
+    void messages(List<MessageBatch> messages);
+
+    /** Receives a delivery for a consumer. */
+    void delivery(QueueForm.Pushed delivery);
+
+    /** Receives an invocation of a function. */
+    void invocation(InvokeForm.Invoked invoked);
+}

@@ -1,0 +1,43 @@
+package io.mpreg.client.link;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Host and port of a URL. {@link URI} does not parse host names with an underscore, which
+ * containers may have.
+ *
+ * @param host a name or an IP address, IPv6 in brackets
+ * @param port -1 if none is given
+ */
+public record Address(String host, int port) {
+
+    private static final Pattern LOOSE = Pattern.compile("([\\w.~-]+)(?::(\\d{1,5}))?");
+
+    /** Returns the address in a URL, or empty if it has none. */
+    public static Optional<Address> of(URI url) {
+        if (url.getHost() != null) {
+            return Optional.of(new Address(url.getHost(), url.getPort()));
+        }
+        String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
+        Matcher parts = LOOSE.matcher(authority);
+        return parts.matches()
+                ? Optional.of(
+                        new Address(
+                                parts.group(1),
+                                parts.group(2) == null ? -1 : Integer.parseInt(parts.group(2))))
+                : Optional.empty();
+    }
+
+    /** Returns the host without brackets, for the resolver. */
+    String bare() {
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    @Override
+    public String toString() {
+        return port < 0 ? host : host + ":" + port;
+    }
+}

@@ -1,0 +1,278 @@
+package io.mpreg.client.queue;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.Deregistration;
+import io.mpreg.client.connection.Mailbox;
+import io.mpreg.client.connection.Restorable;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.bin.QueueForm;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer over a connection. Its prefetch limits the deliveries buffered here. For that reason
+ * automatic acknowledgements are sent by the client, when it calls the listener.
+ */
+final class RemoteConsumer<T> implements Consumer, Restorable {
+
+    private static final System.Logger LOG = System.getLogger(RemoteConsumer.class.getName());
+    private static final int CAPACITY = 65_536;
+
+    /**
+     * Retries for a consumer id that is still in use. Together they outlast the node's timeout for
+     * a dead connection.
+     */
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+    private static final int MAX_RETRIES = 240;
+
+    private final String id;
+    private final ConsumerSpec spec;
+    private final QueueListener<T> listener;
+    private final Connection connection;
+    private final BiConsumer<String, RemoteConsumer<?>> ended;
+    private final AckBatcher acks;
+    private final Mailbox callbacks;
+    private final AtomicBoolean open = new AtomicBoolean(true);
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+    RemoteConsumer(
+            String id,
+            ConsumerSpec spec,
+            QueueListener<T> listener,
+            Connection connection,
+            BiConsumer<String, RemoteConsumer<?>> ended) {
+        this.id = id;
+        this.spec = spec;
+        this.listener = listener;
+        this.connection = connection;
+        this.ended = ended;
+        this.acks = new AckBatcher(connection);
+        this.callbacks = new Mailbox(connection.threads().callbacks(), CAPACITY, acks::pause);
+    }
+
+    Request request() {
+        Request request =
+                Request.op("queue.consume")
+                        .with("consumer", id)
+                        .with("queue", spec.queue())
+                        .with("group", spec.group())
+                        .with("autoAck", false)
+                        .flag("exclusive", spec.exclusive());
+        return spec.prefetch() > 0 ? request.with("prefetch", spec.prefetch()) : request;
+    }
+
+    @Override
+    public CompletionStage<?> restore() {
+        long link = connection.epoch();
+        return connection
+                .requestEarly(request())
+                .exceptionallyCompose(
+                        failure -> {
+                            MpregException why = ClientFailures.unwrapped(failure);
+                            if (why.code() == ErrorCode.NOT_FOUND) {
+                                endedBy(why);
+                                return CompletableFuture.completedFuture(null);
+                            }
+                            if (!isTaken(failure)) {
+                                return CompletableFuture.failedFuture(failure);
+                            }
+                            retryLater(link, MAX_RETRIES);
+                            return CompletableFuture.completedFuture(null);
+                        });
+    }
+
+    /*
+     * The node may not have noticed yet that this consumer's previous link is dead.
+     */
+    private void retryLater(long link, int left) {
+        connection
+                .threads()
+                .after(
+                        RETRY_DELAY,
+                        () -> {
+                            if (open.get() && connection.epoch() == link) {
+                                connection
+                                        .request(request().onLink(link))
+                                        .whenComplete(
+                                                (done, failure) -> tried(link, left, failure));
+                            }
+                        });
+    }
+
+    private void tried(long link, int left, @Nullable Throwable failure) {
+        if (failure == null || !open.get() || connection.epoch() != link) {
+            return;
+        }
+        if (isTaken(failure) && left > 0) {
+            retryLater(link, left - 1);
+        } else {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} could not be restored: {1}",
+                    name(),
+                    ClientFailures.unwrapped(failure).toString());
+        }
+    }
+
+    private static boolean isTaken(Throwable failure) {
+        return ClientFailures.unwrapped(failure).code() == ErrorCode.CONFLICT;
+    }
+
+    void delivery(QueueForm.Pushed push) {
+        RemoteDelivery<T> delivery = new RemoteDelivery<>(push, connection, acks);
+        if (!callbacks.offer(() -> deliver(delivery))) {
+            settled(delivery.nack(Refusal.release()));
+        }
+    }
+
+    private void deliver(RemoteDelivery<T> delivery) {
+        if (delivery.isStale()) {
+            return;
+        }
+        if (!open.get()) {
+            settled(delivery.nack(Refusal.release()));
+            return;
+        }
+        acks.listening();
+        Object before = Correlation.enter(delivery.correlation());
+        try {
+            delivery.convert(listener);
+        } catch (RuntimeException e) {
+            // A redelivery would fail in the same way.
+            refused(e);
+            ErrorCode code =
+                    e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
+            String error = code.id() + ": " + reason(e);
+            settled(delivery.nack(Refusal.deadLetter("not readable: " + error)));
+            Correlation.leave(before);
+            return;
+        }
+        try {
+            if (spec.autoAck()) {
+                settled(delivery.ack());
+            }
+            listener.listener().onDelivery(delivery);
+        } catch (Exception e) {
+            refused(e);
+            settled(delivery.nack(reason(e)));
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    private void refused(Exception e) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "consumer '" + id + "' of queue '" + spec.queue() + "' refuses a message",
+                e);
+    }
+
+    private static String reason(Throwable e) {
+        String message = e.getMessage();
+        return message == null ? e.getClass().getName() : message;
+    }
+
+    private static void settled(CompletionStage<Boolean> settling) {
+        settling.exceptionally(
+                failure -> {
+                    LOG.log(
+                            System.Logger.Level.DEBUG,
+                            "a delivery was not settled and will come again",
+                            failure);
+                    return false;
+                });
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String name() {
+        return "consumer '" + id + "' of queue '" + spec.queue() + "'";
+    }
+
+    @Override
+    public String queue() {
+        return spec.queue();
+    }
+
+    @Override
+    public void request(int deliveries) {
+        if (deliveries < 1) {
+            throw MpregRequestException.field(
+                    "deliveries", "must be at least 1, was " + deliveries);
+        }
+        ClientFailures.await(
+                connection.request(
+                        Request.op("credit").with("consumer", id).with("n", deliveries)));
+    }
+
+    /** Sends the batched acknowledgements. */
+    void flush() {
+        acks.flush();
+    }
+
+    /*
+     * Stops the consumer. Buffered deliveries are released; the listener may still settle the ones it has.
+     */
+    void replaced() {
+        if (quit()) {
+            finished.complete(null);
+        }
+    }
+
+    private boolean quit() {
+        if (!open.compareAndSet(true, false)) {
+            return false;
+        }
+        acks.flush();
+        connection.registrations().remove(this);
+        return true;
+    }
+
+    /** Ends the consumer at the node's request, after the deliveries that arrived earlier. */
+    void endedBy(MpregException why) {
+        // Removed at once, so that the next link does not restore it.
+        connection.registrations().remove(this);
+        if (!callbacks.offer(() -> fail(why))) {
+            fail(why);
+        }
+    }
+
+    private void fail(MpregException why) {
+        if (quit()) {
+            ended.accept(id, this);
+            LOG.log(System.Logger.Level.WARNING, "the node has ended {0}: {1}", name(), why);
+            finished.completeExceptionally(why);
+        }
+    }
+
+    @Override
+    public CompletionStage<Void> ended() {
+        return finished;
+    }
+
+    @Override
+    public void close() {
+        if (quit()) {
+            ended.accept(id, this);
+            Deregistration.send(connection, Request.op("queue.cancel").with("consumer", id));
+            finished.complete(null);
+        }
+    }
+}

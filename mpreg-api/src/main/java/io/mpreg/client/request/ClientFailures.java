@@ -1,0 +1,119 @@
+package io.mpreg.client.request;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.wire.Fields;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+
+/** Creates the exceptions that callers of a client see. */
+public final class ClientFailures {
+
+    private ClientFailures() {}
+
+    /** Decodes an {@code error} frame. */
+    public static MpregException of(Fields error) {
+        String id = error.text("code", "");
+        Map<String, Object> details = new HashMap<>();
+        error.object("details")
+                .fields()
+                .forEach(
+                        (name, value) -> {
+                            if (value != null) {
+                                details.put((String) name, value);
+                            }
+                        });
+        String message = error.text("message", "the node gives no reason");
+        ErrorCode code = ErrorCode.of(id).orElse(ErrorCode.INTERNAL);
+        if (code == ErrorCode.LIMIT_REACHED && details.containsKey("retryAfterMs")) {
+            return MpregLimitException.refusal(message, details);
+        }
+        return code.id().equals(id)
+                ? MpregException.of(code, message, details)
+                : MpregException.of(code, id + ": " + message, details);
+    }
+
+    /** Returns the failure for missing or wrong credentials. */
+    public static MpregException notAuthenticated(URI url, boolean hasCredentials) {
+        return MpregException.of(
+                ErrorCode.NOT_AUTHENTICATED,
+                url
+                        + (hasCredentials
+                                ? " does not accept the credentials of this client"
+                                : " wants to know its clients; set mpreg.client.user and"
+                                        + " mpreg.client.password-file, or"
+                                        + " mpreg.client.token-file"));
+    }
+
+    /** Returns the failure for a reply that cannot be decoded. */
+    public static MpregException unreadable(RuntimeException why) {
+        return MpregException.of(
+                ErrorCode.PROTOCOL,
+                "the reply of the node cannot be read: " + why.getMessage(),
+                Map.of(),
+                why);
+    }
+
+    public static MpregException unavailable(String what) {
+        return MpregException.of(ErrorCode.UNAVAILABLE, what);
+    }
+
+    public static MpregException unavailable(String what, Throwable cause) {
+        return MpregException.of(ErrorCode.UNAVAILABLE, what, Map.of(), cause);
+    }
+
+    /** Unwraps the failure of a stage. An unknown exception becomes an internal error. */
+    public static MpregException unwrapped(Throwable failure) {
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause instanceof MpregException known
+                ? known
+                : MpregException.of(
+                        ErrorCode.INTERNAL, "the client failed: " + cause, Map.of(), cause);
+    }
+
+    /** Waits for a stage that has its own timeout. */
+    public static <T> T await(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw MpregException.of(
+                    ErrorCode.CANCELLED, "interrupted while waiting for the node", Map.of(), e);
+        } catch (ExecutionException e) {
+            throw withCallSite(unwrapped(e));
+        }
+    }
+
+    /** Adds the caller's stack trace to a failure. */
+    public static MpregException withCallSite(MpregException failure) {
+        if (failure.getStackTrace().length == 0) {
+            // A failure without a stack trace is shared, so it is copied.
+            return MpregException.of(
+                    failure.code(),
+                    String.valueOf(failure.getMessage()),
+                    failure.details(),
+                    failure);
+        }
+        failure.addSuppressed(new CallSite());
+        return failure;
+    }
+
+    /** The stack trace of the waiting caller, attached to a failure from another thread. */
+    static final class CallSite extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        CallSite() {
+            super("waited for here");
+        }
+    }
+}

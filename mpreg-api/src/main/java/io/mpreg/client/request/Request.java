@@ -1,0 +1,308 @@
+package io.mpreg.client.request;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.wire.Millis;
+import io.mpreg.wire.Payloads;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PartForm;
+import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.json.Json;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A request and its encodings, JSON and binary. Absent fields are omitted. Not thread-safe. */
+public final class Request {
+
+    private static final Runnable NOTHING = () -> {};
+    private static final Consumer<MpregException> NOBODY = failure -> {};
+
+    private final String op;
+
+    /** Created lazily, because a binary request needs no fields. */
+    private @Nullable Map<String, @Nullable Object> fields;
+
+    private @Nullable Compact compact;
+    private Runnable jsonFields = NOTHING;
+    private String feature = "";
+    private LinkTerms terms = LinkTerms.NONE;
+    private long transfer;
+    private long link;
+    private Consumer<MpregException> refused = NOBODY;
+
+    private Request(String op) {
+        this.op = op;
+    }
+
+    /** The binary encoder of a request. */
+    @FunctionalInterface
+    public interface Compact {
+
+        /** Writes the request with the given id. */
+        void write(BinaryWriter out, long id);
+    }
+
+    /**
+     * Creates a {@code publish} request.
+     *
+     * @param publication a publication whose payload is a {@link Payload}
+     */
+    public static Request publish(Publication publication) {
+        Publication message = correlated(publication);
+        Request request = op("publish");
+        if (!PublishForm.fits(message)) {
+            request.addJsonFields(message);
+            return request;
+        }
+        return request.compact(
+                (out, id) -> PublishForm.publish(out, id, message),
+                () -> request.addJsonFields(message));
+    }
+
+    /** Adds the calling thread's correlation id to a publication that has none. */
+    static Publication correlated(Publication message) {
+        Headers headers = Correlation.onto(message.headers());
+        return headers == message.headers() ? message : message.headers(headers);
+    }
+
+    /** Adds the calling thread's correlation id to a queue message that has none. */
+    public static QueueMessage correlated(QueueMessage message) {
+        Headers headers = Correlation.onto(message.headers());
+        return headers == message.headers() ? message : message.headers(headers);
+    }
+
+    /** Adds the calling thread's correlation id to an RPC request that has none. */
+    public static RpcRequest correlated(RpcRequest calls) {
+        return calls.correlationId().isPresent()
+                ? calls
+                : Correlation.current().map(calls::correlationId).orElse(calls);
+    }
+
+    /** Adds the correlation id of the calling thread to the fields, unless they have one. */
+    public Request correlated() {
+        return fields().containsKey(Headers.CORRELATION_ID)
+                ? this
+                : with(Headers.CORRELATION_ID, Correlation.current());
+    }
+
+    /**
+     * Gives the request a binary form.
+     *
+     * @param form the binary encoder
+     * @param spelled adds the fields if the request has to be sent as JSON
+     */
+    public Request compact(Compact form, Runnable spelled) {
+        compact = form;
+        jsonFields = spelled;
+        return this;
+    }
+
+    /** Gives the request a binary form that needs an optional feature of the node. */
+    public Request compact(Compact form, Runnable spelled, String needed) {
+        feature = needed;
+        return compact(form, spelled);
+    }
+
+    /** Binds the request to the link of an epoch, because its ids are valid only on that link. */
+    public Request onLink(long number) {
+        link = number;
+        return this;
+    }
+
+    /** Sets a listener for the node's refusal. It runs before the caller is notified. */
+    public Request whenRefused(Consumer<MpregException> listener) {
+        refused = listener;
+        return this;
+    }
+
+    /** Reports the node's refusal to the listener. */
+    public void refused(MpregException failure) {
+        refused.accept(failure);
+    }
+
+    /** Returns whether the request is bound to a link. */
+    public boolean isBound() {
+        return link != 0;
+    }
+
+    /** Returns whether the request may be sent on the link of this epoch. */
+    public boolean isFor(long number) {
+        return link == 0 || link == number;
+    }
+
+    /**
+     * Creates a binary message that has no id and no reply.
+     *
+     * @param number distinguishes it from other such messages in flight
+     */
+    public static Request oneWay(String op, long number, Compact form) {
+        Request oneWay = op(op).compact(form, NOTHING);
+        // Requests use the even transfer numbers.
+        oneWay.transfer = number << 1 | 1;
+        return oneWay;
+    }
+
+    /** Applies the link's terms, and falls back to JSON if the node lacks the needed feature. */
+    public void limitTo(LinkTerms agreed) {
+        terms = agreed;
+        if (!feature.isEmpty() && !agreed.features().contains(feature)) {
+            compact = null;
+        }
+    }
+
+    private void addJsonFields(Publication message) {
+        with("topic", message.topic());
+        with("payload", Payloads.toFrame((Payload) message.payload()));
+        unlessEmpty("headers", message.headers().values());
+        with("correlationId", message.headers().correlationId());
+        with("messageId", message.messageId());
+        with("guarantee", message.guarantee().name());
+        if (!PublishForm.fits(message)) {
+            with("priority", message.priority().name());
+            millis("ttlMs", message.timeToLive());
+            with("requiredAcks", message.requiredAcks());
+        }
+    }
+
+    public static Request op(String op) {
+        return new Request(op);
+    }
+
+    /** Creates an object to nest in a request. */
+    public static Request object() {
+        return new Request("");
+    }
+
+    public Request with(String name, @Nullable Object value) {
+        fields().put(name, value);
+        return this;
+    }
+
+    public Request with(String name, Optional<?> value) {
+        value.ifPresent(present -> fields().put(name, present.toString()));
+        return this;
+    }
+
+    /** Adds all given fields. */
+    public Request all(Map<String, ? extends @Nullable Object> more) {
+        fields().putAll(more);
+        return this;
+    }
+
+    public Request millis(String name, Optional<Duration> value) {
+        value.ifPresent(present -> fields().put(name, Millis.of(present)));
+        return this;
+    }
+
+    public Request millis(String name, Duration value) {
+        return millis(name, value.isZero() ? Optional.empty() : Optional.of(value));
+    }
+
+    public Request unlessEmpty(String name, String value) {
+        return value.isEmpty() ? this : with(name, value);
+    }
+
+    public Request unlessEmpty(String name, Iterable<?> values) {
+        return values.iterator().hasNext() ? with(name, values) : this;
+    }
+
+    public Request unlessEmpty(String name, Map<?, ?> values) {
+        return values.isEmpty() ? this : with(name, values);
+    }
+
+    public Request flag(String name, boolean value) {
+        return value ? with(name, true) : this;
+    }
+
+    public Map<String, @Nullable Object> fields() {
+        Map<String, @Nullable Object> all = fields;
+        if (all == null) {
+            all = new LinkedHashMap<>();
+            fields = all;
+            if (!op.isEmpty()) {
+                all.put("op", op);
+            }
+        }
+        return all;
+    }
+
+    public String op() {
+        return op;
+    }
+
+    /** Returns whether the request has a binary form of its own. */
+    public boolean isCompact() {
+        return compact != null;
+    }
+
+    /**
+     * Writes the request into a binary frame.
+     *
+     * @throws MpregRequestException if it cannot be encoded; the caller must discard the partial
+     *     output
+     */
+    public void write(BinaryWriter out, long id) {
+        Compact form = compact;
+        if (form == null) {
+            out.json(toFrame(id));
+        } else {
+            out.refers(terms.refers());
+            form.write(out, id);
+            if (out.wasHalved() && transfer == 0) {
+                throw MpregRequestException.field(
+                        op, "a topic, name, id or header has half a character (a lone surrogate)");
+            }
+        }
+    }
+
+    /** Returns the binary encoding, without the frame's version byte. */
+    public byte[] toBinary(long id) {
+        BinaryWriter out = new BinaryWriter();
+        write(out, id);
+        return out.tail(1);
+    }
+
+    /** Returns whether a message of this size may need to be compressed, split or refused. */
+    public boolean needsPackOrSplit(int size) {
+        return size > terms.maxUnsplitBytes() || terms.packs(size);
+    }
+
+    /**
+     * Compresses the message if the terms say so, and splits it if it is long.
+     *
+     * @param message the binary encoding of this request
+     * @throws MpregException if the message exceeds the node's limit
+     */
+    public List<byte[]> packAndSplit(byte[] message, long id) {
+        terms.checkSize(op, message.length);
+        byte[] packed = terms.packs(message.length) ? PackForm.packed(message) : message;
+        return packed.length > PartForm.LONG && terms.divides()
+                ? PartForm.split(transfer == 0 ? id << 1 : transfer, packed)
+                : List.of(packed);
+    }
+
+    /**
+     * Returns the JSON encoding.
+     *
+     * @throws MpregException if the message exceeds the node's limit
+     */
+    public byte[] toFrame(long id) {
+        jsonFields.run();
+        fields().put("id", Long.toString(id, Character.MAX_RADIX));
+        byte[] frame = Json.write(fields());
+        terms.checkSize(op, frame.length);
+        return frame;
+    }
+}

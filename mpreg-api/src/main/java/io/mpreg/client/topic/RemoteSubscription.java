@@ -1,0 +1,376 @@
+package io.mpreg.client.topic;
+
+import io.mpreg.api.Message;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.Deregistration;
+import io.mpreg.client.connection.InlineEligibility;
+import io.mpreg.client.connection.Mailbox;
+import io.mpreg.client.connection.Restorable;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.Millis;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A subscription over a connection. The node may be one credit window ahead of the listener;
+ * further messages wait at the node, under the subscription's policy.
+ *
+ * <p>After a reconnect, a subscription that asked for the backlog resumes after the last message it
+ * saw.
+ */
+final class RemoteSubscription<T> implements Subscription, Restorable {
+
+    private static final System.Logger LOG = System.getLogger(RemoteSubscription.class.getName());
+
+    private static final int CAPACITY = 65_536;
+
+    /** Number of messages counted in one step. */
+    private static final int TOGETHER = 16;
+
+    private final String id;
+    private final SubscriptionSpec spec;
+    private final TopicListener<T> listener;
+    private final Connection connection;
+    private final RemoteTopics topics;
+    private final int window;
+    private volatile Mailbox callbacks;
+    private final AtomicBoolean open = new AtomicBoolean(true);
+
+    /** True if a replacement uses the same serial executor. */
+    private volatile boolean shared;
+
+    /** True while a replaced subscription still delivers its buffered messages. */
+    private volatile boolean draining;
+
+    /** The replaced subscription, until it has drained. */
+    private volatile @Nullable RemoteSubscription<?> drainingPredecessor;
+
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final CreditWindow credit;
+    private final AtomicInteger granted;
+    private final AtomicLong dropped = new AtomicLong();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile int replayed;
+    private volatile String tag = "";
+    private final Object asking = new Object();
+
+    /** The reply to the first request; guarded by asking. */
+    private @Nullable CompletableFuture<Fields> asked;
+
+    /** The subscription that this one replaces if the node agrees. */
+    private volatile @Nullable RemoteSubscription<?> former;
+
+    private final AtomicReference<@Nullable Ulid> last = new AtomicReference<>();
+
+    RemoteSubscription(
+            String id,
+            SubscriptionSpec spec,
+            TopicListener<T> listener,
+            Connection connection,
+            int window,
+            RemoteTopics topics) {
+        this.id = id;
+        this.spec = spec;
+        this.listener = listener;
+        this.connection = connection;
+        this.window = window;
+        this.topics = topics;
+        this.granted = new AtomicInteger(spec.credit().orElse(window));
+        this.credit = new CreditWindow(window);
+        InlineEligibility eligibility = new InlineEligibility();
+        this.callbacks = new Mailbox(action -> connection.run(action, eligibility), CAPACITY);
+    }
+
+    CompletionStage<?> begin() {
+        CompletionStage<Fields> reply;
+        synchronized (asking) {
+            reply = connection.request(request());
+            asked = reply.toCompletableFuture();
+        }
+        return reply.thenAccept(fields -> replayed = fields.integer("replayed"));
+    }
+
+    /**
+     * Returns the receiver of messages for this id: the former subscription until the node confirms
+     * the new one.
+     */
+    RemoteSubscription<?> receiver() {
+        RemoteSubscription<?> before = former;
+        return before == null || isConfirmed() ? this : before.receiver();
+    }
+
+    private boolean isConfirmed() {
+        synchronized (asking) {
+            CompletableFuture<Fields> reply = asked;
+            return reply != null && reply.isDone() && !reply.isCompletedExceptionally();
+        }
+    }
+
+    @Override
+    public CompletionStage<?> restore() {
+        credit.restart();
+        if (spec.credit().isEmpty()) {
+            granted.set(window);
+        }
+        return connection.requestEarly(request());
+    }
+
+    private Request request() {
+        tag = topics.nextTag();
+        Request request =
+                Request.op("subscribe")
+                        .with("subscription", id)
+                        .with("tag", tag)
+                        .with("patterns", spec.patterns())
+                        .with("group", spec.group())
+                        .unlessEmpty("filter", spec.filter())
+                        .with("durable", spec.durable())
+                        .with("onSlow", spec.onSlow().name())
+                        .with("keyHeader", spec.keyHeader())
+                        .with("joined", true)
+                        .with("credit", Math.max(0, granted.get()));
+        if (spec.persistent()) {
+            request.with("persistent", true);
+        }
+        if (spec.choice() != GroupChoice.ROUND_ROBIN) {
+            request.with("choice", spec.choice().name());
+        }
+        Ulid seen = last.get();
+        boolean wantsPast = spec.since().isPresent() || !spec.backlog().isZero();
+        if (seen != null && wantsPast) {
+            return request.with("sinceMessageId", seen.toString());
+        }
+        if (!spec.backlog().isZero()) {
+            request.with("backlogSeconds", Millis.of(spec.backlog()) / 1000.0);
+        }
+        return request.with("sinceMessageId", spec.since());
+    }
+
+    /** Buffers messages for the listener. The credit window limits their number. */
+    void messages(List<Message<Payload>> pushed) {
+        int room = Math.max(0, CAPACITY - waiting.get());
+        int count = Math.min(room, pushed.size());
+        if (count > 0) {
+            waiting.addAndGet(count);
+            List<Message<Payload>> taken =
+                    count == pushed.size() ? pushed : pushed.subList(0, count);
+            if (!callbacks.offer(() -> deliver(taken))) {
+                waiting.addAndGet(-count);
+                count = 0;
+            }
+        }
+        if (count < pushed.size() && open.get() && dropped.getAndAdd(pushed.size() - count) == 0) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} drops messages: more than {1} wait for its listener",
+                    name(),
+                    CAPACITY);
+        }
+    }
+
+    private void deliver(List<Message<Payload>> pushed) {
+        int count = pushed.size();
+        // The application's own credit is counted exactly, because the link may break at any
+        // message.
+        int step = spec.credit().isPresent() ? 1 : TOGETHER;
+        for (int from = 0; from < count; from += step) {
+            int to = Math.min(count, from + step);
+            waiting.addAndGet(from - to);
+            long bytes = 0;
+            for (int i = from; i < to && (open.get() || draining); i++) {
+                Message<Payload> message = pushed.get(i);
+                deliver(message);
+                bytes += message.payload().size();
+            }
+            if (open.get()) {
+                replenish(to - from, bytes);
+            }
+        }
+    }
+
+    private void deliver(Message<Payload> message) {
+        last.setRelease(message.id());
+        try {
+            listener.accept(message);
+        } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the listener of subscription '" + id + "' failed on " + message.topic(),
+                    e);
+        }
+    }
+
+    private void replenish(int messages, long bytes) {
+        if (spec.credit().isPresent()) {
+            granted.addAndGet(-messages);
+            return;
+        }
+        int more = credit.taken(messages, bytes);
+        if (more > 0) {
+            grant(more);
+        }
+    }
+
+    private void grant(int messages) {
+        connection
+                .request(Request.op("credit").with("subscription", id).with("n", messages))
+                .exceptionally(
+                        failure -> {
+                            LOG.log(
+                                    System.Logger.Level.DEBUG,
+                                    "credit of subscription {0} was not taken: {1}",
+                                    id,
+                                    failure.toString());
+                            return null;
+                        });
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String name() {
+        return "subscription '" + id + "' to " + spec.patterns();
+    }
+
+    @Override
+    public int replayed() {
+        return replayed;
+    }
+
+    @Override
+    public void request(int messages) {
+        if (messages < 1) {
+            throw MpregRequestException.field("messages", "must be at least 1, was " + messages);
+        }
+        if (spec.credit().isPresent()) {
+            granted.addAndGet(messages);
+            grant(messages);
+        }
+    }
+
+    /** Prepares to replace another subscription, and queues behind its buffered messages. */
+    void follows(@Nullable RemoteSubscription<?> other) {
+        former = other;
+        if (other != null) {
+            other.shared = true;
+            if (other.open.get()) {
+                callbacks = other.callbacks;
+            }
+        }
+    }
+
+    @Nullable RemoteSubscription<?> former() {
+        return former;
+    }
+
+    boolean isOpen() {
+        return open.get();
+    }
+
+    /** Returns whether the subscription has this tag on the current link. */
+    boolean isTagged(String name) {
+        return tag.equals(name);
+    }
+
+    /** Ends a replaced subscription after its listener has received the buffered messages. */
+    void replaceWith(RemoteSubscription<?> next) {
+        draining = true;
+        if (!open.compareAndSet(true, false)) {
+            draining = false;
+            return;
+        }
+        next.drainingPredecessor = this;
+        topics.forget(this);
+        Runnable over =
+                () -> {
+                    next.drainingPredecessor = null;
+                    drained();
+                };
+        if (!callbacks.offer(over)) {
+            over.run();
+        }
+    }
+
+    private void drained() {
+        draining = false;
+        ended.complete(null);
+    }
+
+    /** Ends the subscription because its client is closed. */
+    void leave() {
+        if (quit()) {
+            ended.complete(null);
+        }
+    }
+
+    /** Ends the subscription at the node's request, after the messages that arrived earlier. */
+    void endedBy(MpregException why) {
+        // Removed at once, so that the next link does not restore it.
+        topics.forget(this);
+        if (callbacks.offer(() -> fail(why))) {
+            return;
+        }
+        try {
+            connection.threads().callbacks().execute(() -> fail(why));
+        } catch (RejectedExecutionException e) {
+            fail(why);
+        }
+    }
+
+    private void fail(MpregException why) {
+        if (quit()) {
+            LOG.log(System.Logger.Level.WARNING, "the node has ended {0}: {1}", name(), why);
+            ended.completeExceptionally(why);
+        }
+    }
+
+    private boolean quit() {
+        if (!open.compareAndSet(true, false)) {
+            return false;
+        }
+        RemoteSubscription<?> before = drainingPredecessor;
+        if (before != null) {
+            before.drained();
+        }
+        if (!shared) {
+            callbacks.close();
+        }
+        topics.forget(this);
+        return true;
+    }
+
+    @Override
+    public CompletionStage<Void> ended() {
+        return ended;
+    }
+
+    @Override
+    public boolean unsubscribe() {
+        if (!quit()) {
+            return false;
+        }
+        ended.complete(null);
+        // Without a reply the connection is gone, and the subscription with it.
+        return Deregistration.send(connection, Request.op("unsubscribe").with("subscription", id))
+                .map(reply -> reply.flag("removed"))
+                .orElse(true);
+    }
+}

@@ -1,0 +1,191 @@
+package io.mpreg.client.topic;
+
+import io.mpreg.api.Message;
+import io.mpreg.api.Payload;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.topic.MessageListener;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.MessageBatch;
+import io.mpreg.client.connection.RegistrationIds;
+import io.mpreg.client.connection.Reply;
+import io.mpreg.client.request.BinaryReplies;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.Fields;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Topics over a connection. */
+public final class RemoteTopics implements TopicClient {
+
+    private final Connection connection;
+    private final ValueCodec codec;
+    private final RegistrationIds ids;
+    private final int window;
+    private final AtomicLong tags = new AtomicLong();
+    private final Map<String, RemoteSubscription<?>> live = new ConcurrentHashMap<>();
+
+    public RemoteTopics(Connection connection, ValueCodec codec, RegistrationIds ids, int window) {
+        this.connection = connection;
+        this.codec = codec;
+        this.ids = ids;
+        this.window = window;
+    }
+
+    @Override
+    public PublishReceipt publish(Publication publication) {
+        return receipt(ClientFailures.await(connection.request(request(publication))));
+    }
+
+    @Override
+    public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
+        return connection.ask(request(publication), RemoteTopics::receipt);
+    }
+
+    private Request request(Publication publication) {
+        return Request.publish(publication.payload(codec.encode(publication.payload())));
+    }
+
+    static PublishReceipt receipt(Object reply) {
+        if (reply instanceof PublishReceipt receipt) {
+            return receipt;
+        }
+        Fields fields = Reply.fields(reply);
+        PublishReceipt compact = BinaryReplies.value(fields, PublishReceipt.class);
+        return compact != null
+                ? compact
+                : new PublishReceipt(
+                                fields.ulid("messageId"),
+                                fields.text("correlationId", ""),
+                                fields.integer("matched"))
+                        .keptBy(
+                                fields.texts("queues"),
+                                fields.texts("durables"),
+                                fields.flag("duplicate"));
+    }
+
+    @Override
+    public <T> Subscription subscribe(
+            SubscriptionSpec spec, Type type, MessageListener<T> listener) {
+        String id = ids.of(spec.id(), "c");
+        RemoteSubscription<T> made =
+                new RemoteSubscription<>(
+                        id,
+                        spec,
+                        new TopicListener<>(codec, type, listener),
+                        connection,
+                        window,
+                        this);
+        RemoteSubscription<?> before = live.put(id, made);
+        made.follows(before);
+        try {
+            ClientFailures.await(made.begin());
+        } catch (RuntimeException e) {
+            if (before == null || !live.replace(id, made, before)) {
+                live.remove(id, made);
+            } else if (!before.isOpen()) {
+                live.remove(id, before);
+            }
+            throw e;
+        }
+        connection.registrations().add(made);
+        if (!made.isOpen()) {
+            connection.registrations().remove(made);
+        }
+        made.follows(null);
+        if (before != null) {
+            before.replaceWith(made);
+        }
+        return made;
+    }
+
+    /**
+     * Returns a new tag, which distinguishes subscriptions with the same id when the node ends one.
+     */
+    String nextTag() {
+        return Long.toString(tags.incrementAndGet(), Character.MAX_RADIX);
+    }
+
+    void forget(RemoteSubscription<?> subscription) {
+        connection.registrations().remove(subscription);
+        live.remove(subscription.id(), subscription);
+    }
+
+    /** Handles a {@code subscription.ended} push. */
+    public void ended(Fields push) {
+        RemoteSubscription<?> of = live.get(push.text("subscription"));
+        String tag = push.text("tag", "");
+        while (of != null && !of.isTagged(tag)) {
+            of = of.former();
+        }
+        if (of != null) {
+            of.endedBy(ClientFailures.of(push));
+        }
+    }
+
+    /** Ends all subscriptions because the client is closed. */
+    public void closed() {
+        live.values().forEach(RemoteSubscription::leave);
+    }
+
+    /** Passes messages on, in one list for each subscription. */
+    public void messages(List<MessageBatch> come) {
+        if (come.size() == 1) {
+            MessageBatch all = come.get(0);
+            all.subscriptions().forEach(id -> messages(id, all.messages()));
+            return;
+        }
+        Map<String, List<Message<Payload>>> each = new LinkedHashMap<>();
+        for (MessageBatch bundle : come) {
+            for (String id : bundle.subscriptions()) {
+                each.computeIfAbsent(id, any -> new ArrayList<>()).addAll(bundle.messages());
+            }
+        }
+        each.forEach(this::messages);
+    }
+
+    private void messages(String id, List<Message<Payload>> come) {
+        RemoteSubscription<?> subscription = live.get(id);
+        if (subscription != null) {
+            subscription.receiver().messages(come);
+        }
+    }
+
+    public void message(Fields push) {
+        RemoteSubscription<?> subscription = live.get(push.text("subscription"));
+        if (subscription != null) {
+            subscription.receiver().messages(List.of(read(push)));
+        }
+    }
+
+    @Override
+    public List<Message<Payload>> latest(String pattern, int limit) {
+        Request request = Request.op("latest").with("pattern", pattern).with("limit", limit);
+        return ClientFailures.await(connection.request(request)).objects("messages").stream()
+                .map(RemoteTopics::read)
+                .toList();
+    }
+
+    static Message<Payload> read(Fields frame) {
+        Payload payload = frame.payload("payload");
+        return new Message<>(
+                frame.ulid("messageId"),
+                frame.text("topic"),
+                payload,
+                payload,
+                frame.headers(),
+                frame.instant("timestamp"),
+                frame.flag("replayed"));
+    }
+}

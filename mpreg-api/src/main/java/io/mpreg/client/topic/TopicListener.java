@@ -1,0 +1,34 @@
+package io.mpreg.client.topic;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
+import io.mpreg.api.Message;
+import io.mpreg.api.Payload;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.topic.MessageListener;
+import java.lang.reflect.Type;
+
+/**
+ * A subscription's listener and its payload type.
+ *
+ * @param codec converts in the listener's class loader
+ */
+record TopicListener<T>(ValueCodec codec, Type type, MessageListener<T> listener) {
+
+    void accept(Message<Payload> message) throws Exception {
+        Message<T> readable = body(message);
+        String given = message.headers().values().get(Headers.CORRELATION_ID);
+        Object before = Correlation.enter(given != null ? given : message.id());
+        try {
+            listener.onMessage(readable);
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the body is the payload itself, and so the message is the same
+    private Message<T> body(Message<Payload> message) {
+        T body = codec.decode(message.payload(), type);
+        return body == message.body() ? (Message<T>) message : message.withBody(body);
+    }
+}

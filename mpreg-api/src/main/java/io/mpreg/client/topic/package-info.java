@@ -1,0 +1,8 @@
+/**
+ * Publications and subscriptions over a connection. The protocol client uses it. Start at {@link
+ * io.mpreg.client.topic.RemoteTopics}.
+ */
+@NullMarked
+package io.mpreg.client.topic;
+
+import org.jspecify.annotations.NullMarked;
