@@ -146,14 +146,14 @@ public final class Exchange implements AutoCloseable {
 
     /** What was done since the start. */
     public ExchangeStatistics statistics() {
-        hub.sweep.flush();
+        hub.events.sweep.flush();
         return new ExchangeStatistics(
-                hub.published.get(),
-                hub.delivered.sum(),
-                hub.failed.sum(),
-                hub.unreadable.sum(),
-                hub.unsaved.sum(),
-                hub.drops.counts(),
+                hub.events.published.get(),
+                hub.events.delivered.sum(),
+                hub.events.failed.sum(),
+                hub.events.unreadable.sum(),
+                hub.events.unsaved.sum(),
+                hub.events.drops.counts(),
                 subscriptions.size(),
                 backlog.messages(),
                 backlog.bytes());
@@ -161,8 +161,8 @@ public final class Exchange implements AutoCloseable {
 
     /** The last messages that subscribers did not get, the oldest first. */
     public List<Drop> drops() {
-        hub.sweep.flush();
-        return hub.drops.last();
+        hub.events.sweep.flush();
+        return hub.events.drops.last();
     }
 
     /** Ends every subscription; no listener is at work when this returns. */
@@ -224,7 +224,7 @@ public final class Exchange implements AutoCloseable {
             @Nullable SubscriptionHandle before) {
         String id = spec.id().orElseGet(() -> hub.ulids.next().toString());
         ListenerAdapter outlet = new ListenerAdapter(hub, context, id, type, listener);
-        BacklogReplay replay = new BacklogReplay(hub, backlog, spec, terms);
+        BacklogReplay replay = new BacklogReplay(backlog, spec, terms);
         SubscriptionHandle place =
                 spec.durable().isPresent()
                         ? durables.attach(

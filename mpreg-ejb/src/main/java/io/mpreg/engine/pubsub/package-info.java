@@ -1,4 +1,7 @@
-/** Publishing, subscriptions, groups and backlog. For the node and its sessions. */
+/**
+ * Publish/subscribe on one node. The node assembles it, and sessions publish through it. Start at
+ * {@link io.mpreg.engine.pubsub.Exchange}.
+ */
 @NullMarked
 package io.mpreg.engine.pubsub;
 

@@ -1,4 +1,7 @@
-/** The unified router: who receives a message, in all systems. For the other engine packages. */
+/**
+ * The router, which finds the receivers of a topic across all systems. RPC, pub/sub, queues and
+ * cache register their patterns here. Start at {@link io.mpreg.engine.route.Router}.
+ */
 @NullMarked
 package io.mpreg.engine.route;
 

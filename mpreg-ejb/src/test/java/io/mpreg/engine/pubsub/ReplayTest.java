@@ -84,7 +84,7 @@ class ReplayTest {
                 new Backlog(hub.settings, world.time, hub.sequencer, MemoryBudget.unlimited());
         SubscriptionSpec spec = SubscriptionSpec.of("a").backlog(Duration.ofMinutes(1));
         BacklogReplay replay =
-                new BacklogReplay(hub, backlog, spec, SubscriptionTerms.of(spec, hub.settings));
+                new BacklogReplay(backlog, spec, SubscriptionTerms.of(spec, hub.settings));
         backlog.add(message("1"), 0);
         replay.register(() -> {});
         backlog.add(message("2"), 0);

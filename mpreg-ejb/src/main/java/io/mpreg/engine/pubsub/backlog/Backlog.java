@@ -31,9 +31,9 @@ public final class Backlog {
     /** The share that goes at least when memory is short. */
     private static final int FREE_DIVISOR = 16;
 
-    private final PubSubSettings settings;
-    private final Clock clock;
-    private final Sequencer sequencer;
+    final PubSubSettings settings;
+    final Clock clock;
+    final Sequencer sequencer;
     private final int maxPerTopic;
     private final long millis;
     private final ConcurrentHashMap<TopicName, TopicLog> logs = new ConcurrentHashMap<>();

@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub.backlog;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import java.time.Duration;
 import java.util.List;
@@ -16,15 +15,13 @@ import java.util.List;
  */
 public final class BacklogReplay {
 
-    private final ExchangeContext hub;
     private final Backlog backlog;
     private final SubscriptionSpec spec;
     private final SubscriptionTerms terms;
     private long end;
 
-    public BacklogReplay(
-            ExchangeContext hub, Backlog backlog, SubscriptionSpec spec, SubscriptionTerms terms) {
-        this.hub = hub;
+    public BacklogReplay(Backlog backlog, SubscriptionSpec spec, SubscriptionTerms terms) {
+
         this.backlog = backlog;
         this.spec = spec;
         this.terms = terms;
@@ -32,7 +29,7 @@ public final class BacklogReplay {
 
     /** Files the subscription; the past ends here. */
     public void register(Runnable filing) {
-        hub.sequencer.exclusively(
+        backlog.sequencer.exclusively(
                 () -> {
                     filing.run();
                     end = backlog.end();
@@ -49,7 +46,7 @@ public final class BacklogReplay {
         if (!isWanted()) {
             return List.of();
         }
-        long now = hub.platform.clock().millis();
+        long now = backlog.clock.millis();
         List<BacklogEntry> all = backlog.select(terms.patterns(), end);
         all.removeIf(kept -> kept.message.deadline() <= now);
         return spec.since().isPresent() ? after(spec.since().get(), all) : recent(all);
@@ -65,9 +62,9 @@ public final class BacklogReplay {
     }
 
     private List<BacklogEntry> recent(List<BacklogEntry> all) {
-        Duration longest = hub.settings.backlogTime();
+        Duration longest = backlog.settings.backlogTime();
         Duration back = spec.backlog().compareTo(longest) > 0 ? longest : spec.backlog();
-        long from = hub.platform.clock().millis() - back.toMillis();
+        long from = backlog.clock.millis() - back.toMillis();
         return all.stream().filter(kept -> kept.message.timestamp() >= from).toList();
     }
 }

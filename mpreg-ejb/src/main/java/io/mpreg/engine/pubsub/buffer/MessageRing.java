@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Guarded by its owner's lock.
  */
-public final class MessageRing {
+final class MessageRing {
 
     private static final @Nullable UnifiedMessage[] EMPTY = new UnifiedMessage[0];
     private static final int INITIAL_CAPACITY = 8;
@@ -48,7 +48,7 @@ public final class MessageRing {
         }
     }
 
-    public void addFirst(UnifiedMessage message) {
+    void addFirst(UnifiedMessage message) {
         ensureCapacity();
         head = head - 1 & ring.length - 1;
         ring[head] = message;
@@ -72,7 +72,7 @@ public final class MessageRing {
     }
 
     /** The oldest message, which leaves; null if there is none. */
-    public @Nullable UnifiedMessage poll() {
+    @Nullable UnifiedMessage poll() {
         if (size == 0) {
             return null;
         }
@@ -112,12 +112,12 @@ public final class MessageRing {
         return size == 0 ? null : ring[head];
     }
 
-    public int size() {
+    int size() {
         return size;
     }
 
     /** About how much memory the messages take. */
-    public long bytes() {
+    long bytes() {
         return bytes;
     }
 

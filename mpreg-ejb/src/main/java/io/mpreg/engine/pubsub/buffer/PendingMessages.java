@@ -4,13 +4,10 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.pubsub.backlog.BacklogEntry;
-import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
-import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
-import io.mpreg.engine.pubsub.spi.MessageBatch;
+import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -75,18 +72,18 @@ public final class PendingMessages {
         return replay == null ? 0 : replay.size();
     }
 
-    private int live() {
+    int live() {
         return buffer == null ? 0 : buffer.size();
     }
 
-    private MessageRing replay() {
+    MessageRing replay() {
         if (replay == null) {
             replay = new MessageRing(holdings);
         }
         return replay;
     }
 
-    private SubscriberBuffer buffer() {
+    SubscriberBuffer buffer() {
         if (buffer == null) {
             buffer = SubscriberBuffer.of(coalesceBy, holdings);
         }
@@ -130,96 +127,15 @@ public final class PendingMessages {
     /** Adds a message; returns the one whose place it took, if it took one. */
     public @Nullable UnifiedMessage add(UnifiedMessage message) {
         keep(message);
+        return enqueue(message);
+    }
+
+    private @Nullable UnifiedMessage enqueue(UnifiedMessage message) {
         UnifiedMessage before = buffer().add(message);
         if (before != null) {
             release(before);
         }
         return before;
-    }
-
-    /**
-     * Adds a message and takes out the oldest ones in its stead.
-     *
-     * @return what {@link PendingDrops#add} says of those
-     */
-    public boolean squeeze(UnifiedMessage message, boolean away, PendingDrops losses) {
-        boolean ask = shed(message, away, losses);
-        if (!hasRoom(message, away)) {
-            return ask | losses.add(message, DropReason.NEWEST);
-        }
-        add(message);
-        return ask;
-    }
-
-    /* Takes out the oldest messages until there is room, or one comes that must stay. */
-    private boolean shed(UnifiedMessage message, boolean away, PendingDrops losses) {
-        boolean ask = false;
-        while (!hasRoom(message, away)) {
-            boolean past = away && replayed() > 0;
-            UnifiedMessage next = past ? replay().peek() : buffer().peek();
-            if (next == null || isGuaranteed(next)) {
-                break;
-            }
-            if (past) {
-                replay().poll();
-            } else {
-                buffer().poll();
-            }
-            release(next);
-            ask |= losses.add(next, DropReason.OLDEST);
-        }
-        return ask;
-    }
-
-    /**
-     * Gives up messages because the node is short of memory, until so many bytes or a single
-     * message is left. Those that their store has leave it there.
-     *
-     * @return what {@link PendingDrops#add} says of those that went
-     */
-    public boolean relieve(long most, SlowConsumerPolicy policy, PendingDrops losses) {
-        PersistentMessages keeper = persistence;
-        if (keeper != null) {
-            replay().replaceAll(keeper::spill);
-            buffer().replaceAll(keeper::spill);
-            return bytes() > most && dropUnsaved(keeper, losses);
-        }
-        boolean newest =
-                policy == SlowConsumerPolicy.DROP_NEWEST || policy == SlowConsumerPolicy.BLOCK;
-        boolean ask = false;
-        while (bytes() > most && size() > 1) {
-            UnifiedMessage next = newest && live() > 0 ? buffer().pollLast() : oldest();
-            if (next == null) {
-                break;
-            }
-            ask |= losses.add(next, DropReason.MEMORY);
-        }
-        return ask;
-    }
-
-    /* What the store did not take is only here. */
-    private boolean dropUnsaved(PersistentMessages keeper, PendingDrops losses) {
-        boolean ask = false;
-        List<UnifiedMessage> past = takeReplayed();
-        for (UnifiedMessage message : past) {
-            if (keeper.has(message)) {
-                replay().addLast(message);
-            } else {
-                ask |= losses.add(message, DropReason.MEMORY);
-            }
-        }
-        for (UnifiedMessage message : buffer().drain()) {
-            if (keeper.has(message)) {
-                buffer().add(message);
-            } else {
-                ask |= losses.add(message, DropReason.MEMORY);
-            }
-        }
-        return ask;
-    }
-
-    private @Nullable UnifiedMessage oldest() {
-        return replayed() > 0 ? replay().poll() : buffer().poll();
     }
 
     /**
@@ -297,37 +213,14 @@ public final class PendingMessages {
         return persistence != null && message.guarantee() != Guarantee.FIRE_AND_FORGET;
     }
 
-    /**
-     * Adds a message that must not be dropped, in place of some that may be, or refuses it.
-     *
-     * @param by whose stock it is
-     * @param keeping learns of it
-     * @return what {@link PendingDrops#add} says of those that went
-     */
-    public boolean addForGood(
-            UnifiedMessage message,
-            Subscriber by,
-            StorageOutcomes.Saving saving,
-            StorageOutcomes keeping,
-            PendingDrops losses) {
-        PersistentMessages keeper = Objects.requireNonNull(persistence);
-        boolean ask = shed(message, true, losses);
-        if (!hasRoom(message, true)) {
-            saving.ticket().release();
-            keeping.refused(by, keeper.name(), full(keeper.name()));
-            return ask;
-        }
-        keeping.taken(keeper.name(), saving);
-        keeper.adopt(message, saving.ticket());
-        UnifiedMessage before = buffer().add(message);
-        if (before != null) {
-            release(before);
-            ask |= losses.add(before, DropReason.COALESCED);
-        }
-        return ask;
+    /** Adds a message that is already being written; returns the message it replaced, or null. */
+    public @Nullable UnifiedMessage addWritten(UnifiedMessage message, DurableStore.Ticket ticket) {
+        Objects.requireNonNull(persistence).adopt(message, ticket);
+        return enqueue(message);
     }
 
-    private MpregException full(String name) {
+    /** Returns the refusal of a guaranteed publication by a full durable name. */
+    public MpregException full(String name) {
         return MpregLimitException.refusal(
                 "durable name '"
                         + name
@@ -382,7 +275,7 @@ public final class PendingMessages {
         return waiting;
     }
 
-    public void fill(MessageBatch batch, long most) {
+    public void fill(DeliveryBatch batch, long most) {
         batch.fill(replay(), buffer(), most);
     }
 
@@ -391,7 +284,7 @@ public final class PendingMessages {
      *
      * @return what {@link PendingDrops#add} says of it
      */
-    public boolean expire(MessageBatch batch, long now, PendingDrops losses) {
+    public boolean expire(DeliveryBatch batch, long now, PendingDrops losses) {
         boolean[] ask = {false};
         batch.replaceAll(
                 message -> {
@@ -406,14 +299,14 @@ public final class PendingMessages {
     }
 
     /** Notes that what a batch delivered is done with. */
-    public void delivered(MessageBatch batch) {
+    public void delivered(DeliveryBatch batch) {
         for (int i = 0; persistence != null && i < batch.delivered(); i++) {
             persistence.release(batch.get(i));
         }
     }
 
     /** Puts back what a batch did not deliver, as far as it is still wanted. */
-    public void putBack(MessageBatch batch, SubscriptionTerms terms) {
+    public void putBack(DeliveryBatch batch, SubscriptionTerms terms) {
         for (int i = batch.count() - 1; i >= batch.delivered(); i--) {
             if (terms.covers(batch.get(i))) {
                 batch.putBack(i, replay(), buffer());
@@ -433,7 +326,7 @@ public final class PendingMessages {
         }
     }
 
-    private void release(UnifiedMessage message) {
+    void release(UnifiedMessage message) {
         if (persistence != null) {
             persistence.release(message);
         }

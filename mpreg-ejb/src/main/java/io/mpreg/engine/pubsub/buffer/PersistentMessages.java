@@ -1,8 +1,8 @@
 package io.mpreg.engine.pubsub.buffer;
 
-import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Keeps the messages of one durable name beyond the process, until they are delivered or dropped.
@@ -23,7 +23,7 @@ public interface PersistentMessages {
      *
      * @throws io.mpreg.api.MpregException if the store does not take it
      */
-    StorageOutcomes.Saving save(UnifiedMessage message);
+    Write save(UnifiedMessage message);
 
     /** Takes over a message that the store has, or gets. */
     void adopt(UnifiedMessage message, DurableStore.Ticket ticket);
@@ -46,4 +46,11 @@ public interface PersistentMessages {
 
     /** Lets a message go; nothing happens if it is not here. */
     void release(UnifiedMessage message);
+
+    /**
+     * A message that is on its way to a store, for a durable name that has not taken it yet.
+     *
+     * @param saved completes when it is on stable storage
+     */
+    record Write(DurableStore.Ticket ticket, CompletableFuture<Void> saved) {}
 }

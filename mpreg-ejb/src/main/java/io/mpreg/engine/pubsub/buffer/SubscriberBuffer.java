@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Guarded by its owner's lock.
  */
-public abstract sealed class SubscriberBuffer {
+abstract sealed class SubscriberBuffer {
 
     /** A mailbox that keeps every message, or one for each value of a header. */
     static SubscriberBuffer of(@Nullable String coalesceBy, BufferMemory holdings) {
@@ -30,10 +30,10 @@ public abstract sealed class SubscriberBuffer {
     abstract @Nullable UnifiedMessage add(UnifiedMessage message);
 
     /** Puts a message back that was the oldest; false if it cannot go there. */
-    public abstract boolean putBack(UnifiedMessage message);
+    abstract boolean putBack(UnifiedMessage message);
 
     /** The oldest message, which leaves; null if there is none. */
-    public abstract @Nullable UnifiedMessage poll();
+    abstract @Nullable UnifiedMessage poll();
 
     /** The newest message, which leaves; null if there is none. */
     abstract @Nullable UnifiedMessage pollLast();
@@ -47,10 +47,10 @@ public abstract sealed class SubscriberBuffer {
     /** Whether adding the message takes no room, because it takes another's place. */
     abstract boolean replaces(UnifiedMessage message);
 
-    public abstract int size();
+    abstract int size();
 
     /** About how much memory the messages take. */
-    public abstract long bytes();
+    abstract long bytes();
 
     /** A copy of what is here, in order. */
     abstract List<UnifiedMessage> messages();
@@ -80,13 +80,13 @@ public abstract sealed class SubscriberBuffer {
         }
 
         @Override
-        public boolean putBack(UnifiedMessage message) {
+        boolean putBack(UnifiedMessage message) {
             ring.addFirst(message);
             return true;
         }
 
         @Override
-        public @Nullable UnifiedMessage poll() {
+        @Nullable UnifiedMessage poll() {
             return ring.poll();
         }
 
@@ -111,12 +111,12 @@ public abstract sealed class SubscriberBuffer {
         }
 
         @Override
-        public int size() {
+        int size() {
             return ring.size();
         }
 
         @Override
-        public long bytes() {
+        long bytes() {
             return ring.bytes();
         }
 
@@ -163,12 +163,12 @@ public abstract sealed class SubscriberBuffer {
 
         /* What came since with the same key has its place in the order. */
         @Override
-        public boolean putBack(UnifiedMessage message) {
+        boolean putBack(UnifiedMessage message) {
             return false;
         }
 
         @Override
-        public @Nullable UnifiedMessage poll() {
+        @Nullable UnifiedMessage poll() {
             Iterator<UnifiedMessage> first = messages.values().iterator();
             if (!first.hasNext()) {
                 return null;
@@ -209,12 +209,12 @@ public abstract sealed class SubscriberBuffer {
         }
 
         @Override
-        public int size() {
+        int size() {
             return messages.size();
         }
 
         @Override
-        public long bytes() {
+        long bytes() {
             return bytes;
         }
 

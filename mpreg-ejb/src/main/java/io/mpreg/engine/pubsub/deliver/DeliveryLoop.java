@@ -2,10 +2,10 @@ package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.spi.DurableStore;
-import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -54,7 +54,7 @@ final class DeliveryLoop implements Runnable {
 
     // What goes straight to a listener; of the one whom the subscription told to begin. Made when
     // it is needed, since many subscriptions are idle.
-    private @Nullable MessageBatch prompt;
+    private @Nullable DeliveryBatch prompt;
     private @Nullable DeliveryRecorder prompted;
 
     DeliveryLoop(ExchangeContext hub, Subscriber subscriber, Outflow outflow) {
@@ -75,7 +75,7 @@ final class DeliveryLoop implements Runnable {
     @Override
     public void run() {
         ListenerAdapter to = subscriber.listener();
-        MessageBatch passed = prompt;
+        DeliveryBatch passed = prompt;
         boolean here =
                 passed != null && passed.count() > 0
                         || to != null && to.isPrompt() && !readsStore();
@@ -91,7 +91,7 @@ final class DeliveryLoop implements Runnable {
     }
 
     /* Gets the payloads that only the store has. What cannot be read stays there. */
-    private void fetch(ListenerAdapter to, MessageBatch batch) {
+    private void fetch(ListenerAdapter to, DeliveryBatch batch) {
         PersistentMessages custody = subscriber.persistence();
         int before = batch.count();
         batch.replaceAll(
@@ -113,7 +113,7 @@ final class DeliveryLoop implements Runnable {
 
     /* Returns whether there is more to do. */
     private boolean deliverPromptly() {
-        MessageBatch batch = prompt();
+        DeliveryBatch batch = prompt();
         ListenerAdapter to = outflow.take(batch, TURN);
         if (to != null) {
             deliver(to, batch, prompted());
@@ -122,10 +122,10 @@ final class DeliveryLoop implements Runnable {
         return outflow.rest();
     }
 
-    private MessageBatch prompt() {
-        MessageBatch made = prompt;
+    private DeliveryBatch prompt() {
+        DeliveryBatch made = prompt;
         if (made == null) {
-            made = new MessageBatch();
+            made = new DeliveryBatch();
             prompt = made;
         }
         return made;
@@ -134,7 +134,7 @@ final class DeliveryLoop implements Runnable {
     private DeliveryRecorder prompted() {
         DeliveryRecorder made = prompted;
         if (made == null) {
-            made = new DeliveryRecorder(hub);
+            made = new DeliveryRecorder(hub.events);
             prompted = made;
         }
         return made;
@@ -151,7 +151,7 @@ final class DeliveryLoop implements Runnable {
             return outflow.rest() && hand(new Turn(this::work, null));
         } catch (RuntimeException e) {
             outflow.giveUp();
-            if (hub.warnings.allows()) {
+            if (hub.events.warnings.allows()) {
                 LOG.log(
                         Logger.Level.WARNING,
                         "no thread for the listener of subscription '"
@@ -176,8 +176,8 @@ final class DeliveryLoop implements Runnable {
 
     /* Returns whether there is more to do. */
     private boolean deliverSome() {
-        MessageBatch batch = new MessageBatch();
-        DeliveryRecorder deliveries = new DeliveryRecorder(hub);
+        DeliveryBatch batch = new DeliveryBatch();
+        DeliveryRecorder deliveries = new DeliveryRecorder(hub.events);
         long end = 0;
         for (int turn = 0; turn < TURNS; turn++) {
             int left = TURN;
@@ -225,12 +225,12 @@ final class DeliveryLoop implements Runnable {
         }
     }
 
-    private void finish(MessageBatch batch, ListenerAdapter to) {
+    private void finish(DeliveryBatch batch, ListenerAdapter to) {
         List<UnifiedMessage> left = outflow.finish(batch, to, subscriber.terms());
         Subscriptions.handOver(hub, subscriber, left);
     }
 
-    private void deliver(ListenerAdapter to, MessageBatch batch, DeliveryRecorder deliveries) {
+    private void deliver(ListenerAdapter to, DeliveryBatch batch, DeliveryRecorder deliveries) {
         if (batch.hasDeadlines()) {
             subscriber.expire(batch, to);
         }
@@ -250,7 +250,7 @@ final class DeliveryLoop implements Runnable {
     }
 
     /** Tells the router now and then how long messages take. */
-    private void measure(MessageBatch batch) {
+    private void measure(DeliveryBatch batch) {
         if (batch.count() == 0 || batch.isReplayed(0)) {
             return;
         }

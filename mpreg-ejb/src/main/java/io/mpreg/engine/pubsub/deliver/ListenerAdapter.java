@@ -7,10 +7,11 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
+import io.mpreg.engine.pubsub.event.ExchangeEvents;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
-import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.lang.System.Logger;
@@ -149,7 +150,7 @@ public final class ListenerAdapter {
      *
      * @return how many it was given
      */
-    int deliver(MessageBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
+    int deliver(DeliveryBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
         if (batch.count() == 0) {
             return 0;
         }
@@ -161,7 +162,7 @@ public final class ListenerAdapter {
         try {
             while (done < batch.count() && still.getAsBoolean()) {
                 UnifiedMessage message = batch.get(done);
-                Correlation.enter(ExchangeContext.correlation(message));
+                Correlation.enter(ExchangeEvents.correlation(message));
                 deliver(message, batch.isReplayed(done), deliveries);
                 done++;
             }
@@ -171,7 +172,7 @@ public final class ListenerAdapter {
         return done;
     }
 
-    private int deliver(BatchedListener to, MessageBatch batch, DeliveryRecorder deliveries) {
+    private int deliver(BatchedListener to, DeliveryBatch batch, DeliveryRecorder deliveries) {
         deliveries.addAll(batch, details());
         try {
             to.onMessages(batch);
@@ -238,9 +239,9 @@ public final class ListenerAdapter {
 
     /** Tells of a message that does not reach the listener, because it cannot be read. */
     void unreadable(UnifiedMessage message, RuntimeException e) {
-        hub.unreadable.increment();
+        hub.events.unreadable.increment();
         String code = e instanceof MpregException known ? known.code().id() : "MPREG-2002";
-        if (hub.warnings.allows()) {
+        if (hub.events.warnings.allows()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "subscription '"
@@ -255,16 +256,16 @@ public final class ListenerAdapter {
                             + type.getTypeName(),
                     LogText.of(e));
         }
-        hub.notices.failed(
+        hub.events.notices.failed(
                 id, context.caller().principal(), message, code, String.valueOf(e.getMessage()));
     }
 
     private void failed(UnifiedMessage message, Throwable e) {
-        hub.failed.increment();
+        hub.events.failed.increment();
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();
         }
-        if (hub.warnings.allows()) {
+        if (hub.events.warnings.allows()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "the listener of subscription '"
@@ -276,7 +277,7 @@ public final class ListenerAdapter {
                             + " on '"
                             + message.topic()
                             + "'; "
-                            + hub.failed.sum()
+                            + hub.events.failed.sum()
                             + " such failures on this node so far",
                     LogText.of(e));
         }

@@ -1,8 +1,8 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.engine.pubsub.backlog.Sequencer;
+import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
-import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.time.Duration;
@@ -171,7 +171,7 @@ final class Outflow {
      *
      * @return where they go; null if there is nothing to do
      */
-    @Nullable ListenerAdapter take(MessageBatch batch, int most) {
+    @Nullable ListenerAdapter take(DeliveryBatch batch, int most) {
         synchronized (lock) {
             BufferBypass past = bypass();
             if (past != null) {
@@ -204,7 +204,7 @@ final class Outflow {
      * @param terms what is wanted of the rest
      * @return what was not delivered and cannot be put back, because the subscription has ended
      */
-    List<UnifiedMessage> finish(MessageBatch batch, ListenerAdapter to, SubscriptionTerms terms) {
+    List<UnifiedMessage> finish(DeliveryBatch batch, ListenerAdapter to, SubscriptionTerms terms) {
         List<UnifiedMessage> left = List.of();
         synchronized (lock) {
             stock.delivered(batch);

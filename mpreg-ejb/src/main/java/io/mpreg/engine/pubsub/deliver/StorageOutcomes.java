@@ -6,7 +6,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
-import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,19 +43,12 @@ public final class StorageOutcomes {
         }
     }
 
-    /**
-     * A message that is on its way to a store, for a durable name that has not taken it yet.
-     *
-     * @param saved completes when it is on stable storage
-     */
-    public record Saving(DurableStore.Ticket ticket, CompletableFuture<Void> saved) {}
-
     private final List<Destination> destinations = new ArrayList<>(2);
-    private final Map<Subscriber, Saving> savings = new HashMap<>(2);
+    private final Map<Subscriber, PersistentMessages.Write> savings = new HashMap<>(2);
     private boolean duplicate;
 
     /** The message is on its way to the store of a durable name. */
-    void saving(Subscriber by, Saving saving) {
+    void saving(Subscriber by, PersistentMessages.Write saving) {
         savings.put(by, saving);
     }
 
@@ -63,18 +56,18 @@ public final class StorageOutcomes {
      * What is on its way to the store of a durable name that is about to take the message; null if
      * nothing is.
      */
-    @Nullable Saving take(Subscriber by) {
+    PersistentMessages.@Nullable Write take(Subscriber by) {
         return savings.remove(by);
     }
 
     /** A durable name has taken the message. */
-    public void taken(String durable, Saving saving) {
-        destinations.add(new Destination(false, durable, saving.saved, null));
+    void taken(String durable, PersistentMessages.Write saving) {
+        destinations.add(new Destination(false, durable, saving.saved(), null));
     }
 
     /** Lets go of what no durable name has taken. */
     public void discard() {
-        savings.values().forEach(saving -> saving.ticket.release());
+        savings.values().forEach(saving -> saving.ticket().release());
         savings.clear();
     }
 
@@ -95,7 +88,7 @@ public final class StorageOutcomes {
     }
 
     /** A durable name did not take the message. */
-    public void refused(Subscriber by, String durable, MpregException why) {
+    void refused(Subscriber by, String durable, MpregException why) {
         destinations.add(new Destination(false, durable, CompletableFuture.failedFuture(why), by));
     }
 

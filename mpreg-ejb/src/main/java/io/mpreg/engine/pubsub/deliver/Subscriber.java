@@ -1,15 +1,17 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.backlog.BacklogEntry;
+import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
+import io.mpreg.engine.pubsub.buffer.SlowConsumerRule;
 import io.mpreg.engine.pubsub.event.DropRun;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
-import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
@@ -17,6 +19,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. Its lock is held for a few instructions
  * at a time and never while foreign code runs.
  */
-public final class Subscriber implements RouteReceiver {
+public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     private static final Logger LOG = System.getLogger(Subscriber.class.getName());
 
@@ -120,6 +123,7 @@ public final class Subscriber implements RouteReceiver {
     }
 
     /** Whose it is. */
+    @Override
     public SubscriptionOwner owner() {
         ListenerAdapter to = outflow.outlet;
         return to == null ? SubscriptionOwner.NOBODY : to.owner();
@@ -182,35 +186,30 @@ public final class Subscriber implements RouteReceiver {
                 return OfferResult.TAKEN;
             }
         }
-        boolean start;
+        boolean start = false;
         boolean tell = false;
         synchronized (lock) {
             if (outflow.ended) {
                 return OfferResult.ENDED;
             }
             boolean away = outflow.isAway();
-            StorageOutcomes keeping = pending.isGuaranteed(message) ? keeping() : null;
-            StorageOutcomes.Saving saving = keeping == null ? null : keeping.take(this);
-            if (keeping != null && saving == null && keeping.isRefusedBy(this)) {
-                return OfferResult.TAKEN;
-            }
-            start = outflow.bypasses(message, courier, hub.sequencer);
+            StorageOutcomes keeping = pending.isGuaranteed(message) ? hub.keeping() : null;
+            PersistentMessages.Write saving = keeping == null ? null : keeping.take(this);
             if (keeping != null && saving != null) {
-                tell = pending.addForGood(message, this, saving, keeping, drops());
-            } else if (!start && pending.hasRoom(message, away)) {
-                UnifiedMessage before = pending.add(message);
-                tell = before != null && drops().add(before, DropReason.COALESCED);
-            } else if (!start && !insist) {
+                tell = addGuaranteed(message, saving, keeping);
+            } else if (keeping != null && keeping.isRefusedBy(this)) {
+                return OfferResult.TAKEN;
+            } else if (outflow.bypasses(message, courier, hub.sequencer)) {
+                start = true;
+            } else if (pending.hasRoom(message, away)) {
+                tell = coalesced(pending.add(message));
+            } else if (!insist) {
                 return OfferResult.FULL;
-            } else if (!start) {
-                DropReason reason = away ? DropReason.OLDEST : DropReason.of(terms.onSlow());
-                if (reason == DropReason.BLOCKED && hub.owed.add(this, message)) {
-                    return OfferResult.TAKEN;
-                }
-                tell =
-                        reason == DropReason.OLDEST
-                                ? pending.squeeze(message, away, drops())
-                                : drops().add(message, reason);
+            } else if (SlowConsumerRule.blocks(terms.onSlow(), away)
+                    && hub.owed.add(this, message)) {
+                return OfferResult.TAKEN;
+            } else {
+                tell = SlowConsumerRule.onFull(pending, message, terms.onSlow(), away, drops());
             }
             start = start || outflow.starts();
         }
@@ -218,9 +217,23 @@ public final class Subscriber implements RouteReceiver {
         return OfferResult.TAKEN;
     }
 
-    /* Learns who keeps the message that the calling thread publishes; null if it publishes none. */
-    private @Nullable StorageOutcomes keeping() {
-        return hub.sequencer.isHeld() ? hub.keeping : null;
+    /* Adds or refuses a guaranteed message; returns whether a drop report is due. */
+    private boolean addGuaranteed(
+            UnifiedMessage message, PersistentMessages.Write saving, StorageOutcomes keeping) {
+        String name = Objects.requireNonNull(pending.persistence()).name();
+        boolean tell = SlowConsumerRule.beforeGuaranteed(pending, message, drops());
+        if (pending.hasRoom(message, true)) {
+            keeping.taken(name, saving);
+            tell |= coalesced(pending.addWritten(message, saving.ticket()));
+        } else {
+            saving.ticket().release();
+            keeping.refused(this, name, pending.full(name));
+        }
+        return tell;
+    }
+
+    private boolean coalesced(@Nullable UnifiedMessage replaced) {
+        return replaced != null && drops().add(replaced, DropReason.COALESCED);
     }
 
     /** Brings a message to the store that this one is about to take, if it has a store. */
@@ -250,7 +263,9 @@ public final class Subscriber implements RouteReceiver {
             if (hasRoom(message)) {
                 pending.add(message);
             } else {
-                tell = drops().add(message, DropReason.BLOCKED);
+                tell =
+                        SlowConsumerRule.onFull(
+                                pending, message, SlowConsumerPolicy.BLOCK, false, drops());
             }
             start = outflow.starts();
         }
@@ -292,13 +307,16 @@ public final class Subscriber implements RouteReceiver {
     public void shed(long most) {
         boolean tell;
         synchronized (lock) {
-            tell = pending.bytes() > most && pending.relieve(most, terms.onSlow(), drops());
+            tell =
+                    pending.bytes() > most
+                            && SlowConsumerRule.onMemoryShortage(
+                                    pending, most, terms.onSlow(), drops());
         }
         settle(false, tell);
     }
 
     /** Takes out of a batch what waited so long that it is worthless. */
-    void expire(MessageBatch batch, ListenerAdapter to) {
+    void expire(DeliveryBatch batch, ListenerAdapter to) {
         int before = batch.count();
         boolean tell;
         synchronized (lock) {
@@ -339,7 +357,7 @@ public final class Subscriber implements RouteReceiver {
 
     private PendingDrops drops() {
         if (drops == null) {
-            drops = new PendingDrops(hub, this, lock);
+            drops = new PendingDrops(hub.events, this, lock);
         }
         return drops;
     }
@@ -482,7 +500,11 @@ public final class Subscriber implements RouteReceiver {
     }
 
     /** Ends the subscription because it is too slow. */
-    public void disconnect(DropRun lost) {
+    @Override
+    public void onDropped(DropRun lost) {
+        if (!SlowConsumerRule.disconnects(terms.onSlow(), lost.reason())) {
+            return;
+        }
         synchronized (lock) {
             if (outflow.ended || tooSlow != null) {
                 return;

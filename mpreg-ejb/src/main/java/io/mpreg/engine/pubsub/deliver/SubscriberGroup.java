@@ -112,7 +112,7 @@ public final class SubscriberGroup implements RouteReceiver {
         long now = hub.platform.clock().millis();
         DropRun drop = new DropRun(name, DropReason.NO_MEMBER, 1, now, null);
         drop.add(message);
-        hub.dropped(drop, () -> SubscriptionOwner.NOBODY);
+        hub.events.dropped(drop, () -> SubscriptionOwner.NOBODY);
     }
 
     /** Whether some member wants the message. */

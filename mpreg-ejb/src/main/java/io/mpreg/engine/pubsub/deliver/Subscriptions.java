@@ -103,7 +103,7 @@ public final class Subscriptions {
             // Replaced or disconnected before it was in place.
             close(subscriber);
         } else {
-            hub.notices.created(subscriber.id(), terms, subscriber.owner().user());
+            hub.events.notices.created(subscriber.id(), terms, subscriber.owner().user());
         }
         return replayed;
     }
@@ -139,11 +139,11 @@ public final class Subscriptions {
         }
         int replayed = known.open(founds ? replay.messages() : List.of());
         from.end(null);
-        hub.notices.deleted(from.id(), before, from.owner().user());
+        hub.events.notices.deleted(from.id(), before, from.owner().user());
         if (known.isEnded()) {
             close(known);
         } else {
-            hub.notices.created(to.id(), terms, to.owner().user());
+            hub.events.notices.created(to.id(), terms, to.owner().user());
         }
         return OptionalInt.of(replayed);
     }
@@ -201,7 +201,7 @@ public final class Subscriptions {
         }
         if (first) {
             releaseSlot();
-            hub.notices.deleted(subscriber.id(), terms, subscriber.owner().user());
+            hub.events.notices.deleted(subscriber.id(), terms, subscriber.owner().user());
         }
         return first;
     }

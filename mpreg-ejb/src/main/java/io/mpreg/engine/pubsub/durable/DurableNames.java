@@ -50,7 +50,7 @@ public final class DurableNames implements AutoCloseable {
                 new DurableStore.Visitor() {
                     @Override
                     public void name(String name, SubscriptionSpec spec) {
-                        StoredCustody custody = new StoredCustody(hub, store, name);
+                        StoredMessages custody = new StoredMessages(hub, store, name);
                         all.put(name, new Recovered(spec, custody, new ArrayList<>()));
                     }
 
@@ -203,7 +203,7 @@ public final class DurableNames implements AutoCloseable {
     }
 
     private @Nullable PersistentMessages persistence(String name, boolean persistent) {
-        return persistent ? new StoredCustody(hub, store, name) : null;
+        return persistent ? new StoredMessages(hub, store, name) : null;
     }
 
     private SubscriptionHandle handle(
@@ -297,5 +297,5 @@ public final class DurableNames implements AutoCloseable {
 
     /** A name that the store has kept. */
     private record Recovered(
-            SubscriptionSpec spec, StoredCustody custody, List<UnifiedMessage> messages) {}
+            SubscriptionSpec spec, StoredMessages custody, List<UnifiedMessage> messages) {}
 }

@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.monitor.EventRun;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.Map;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeliveryRecorder {
 
-    public static final String TYPE = "message.delivered";
+    static final String TYPE = "message.delivered";
 
     private static final int MAX_RUN = 64;
 
@@ -26,7 +25,7 @@ public final class DeliveryRecorder {
     /** How many deliveries pass between two looks at the clock. */
     private static final int CLOCK_INTERVAL = 8;
 
-    private final ExchangeContext hub;
+    private final ExchangeEvents events;
     private final boolean watched;
     private @Nullable EventRun run;
     private int length = 1;
@@ -37,9 +36,9 @@ public final class DeliveryRecorder {
     private long since;
     private long now;
 
-    public DeliveryRecorder(ExchangeContext hub) {
-        this.hub = hub;
-        this.watched = hub.monitor.watches(MpregSystem.PUBSUB);
+    public DeliveryRecorder(ExchangeEvents events) {
+        this.events = events;
+        this.watched = events.monitor.watches(MpregSystem.PUBSUB);
     }
 
     /**
@@ -66,15 +65,15 @@ public final class DeliveryRecorder {
         coming--;
         EventRun to = run;
         if (to == null) {
-            hub.monitor.record(hub.delivered(message, now, replayed, details));
+            events.monitor.record(events.delivered(message, now, replayed, details));
             unwatched++;
         } else {
             to.add(
                     message.id(),
-                    ExchangeContext.correlation(message),
+                    ExchangeEvents.correlation(message),
                     message.topic(),
                     now,
-                    ExchangeContext.latency(message, now, replayed));
+                    ExchangeEvents.latency(message, now, replayed));
         }
     }
 
@@ -82,18 +81,18 @@ public final class DeliveryRecorder {
     public void addAll(MessageBatch batch, Map<String, String> details) {
         int count = batch.count();
         unwatched += watched ? 0 : count;
-        now = watched ? hub.platform.clock().millis() : now;
+        now = watched ? events.clock.millis() : now;
         int next;
         for (int from = 0; watched && from < count; from = next) {
             next = Math.min(count, from + MAX_RUN);
             long place =
                     batch.isReplayed(from)
                             ? -1
-                            : hub.monitor.reserve(MpregSystem.PUBSUB, next - from);
+                            : events.monitor.reserve(MpregSystem.PUBSUB, next - from);
             if (place >= 0) {
-                EventRun told = hub.told.run(batch, from, next - from, now, details);
-                hub.monitor.place(place, told, now);
-                hub.monitor.countAll(told);
+                EventRun told = events.told.run(batch, from, next - from, now, details);
+                events.monitor.place(place, told, now);
+                events.monitor.countAll(told);
             } else {
                 record(batch, from, next, details);
             }
@@ -103,19 +102,20 @@ public final class DeliveryRecorder {
 
     private void record(MessageBatch batch, int from, int to, Map<String, String> details) {
         for (int i = from; i < to; i++) {
-            hub.monitor.record(hub.delivered(batch.get(i), now, batch.isReplayed(i), details));
+            events.monitor.record(
+                    events.delivered(batch.get(i), now, batch.isReplayed(i), details));
         }
     }
 
     private boolean isSlow() {
-        now = hub.platform.clock().millis();
+        now = events.clock.millis();
         return now - since > RUN_MILLIS;
     }
 
     /* A run is as long as the listener is likely to take within a moment. */
     private void next(Map<String, String> details) {
         count();
-        now = hub.platform.clock().millis();
+        now = events.clock.millis();
         // Before the first one the listener was idle: its speed is what it was then.
         if (!first || length == 1) {
             length = now - since > RUN_MILLIS ? 1 : Math.min(MAX_RUN, 2 * length);
@@ -127,10 +127,10 @@ public final class DeliveryRecorder {
     private void begin(int messages, Map<String, String> details) {
         since = now;
         left = messages;
-        long place = hub.monitor.reserve(MpregSystem.PUBSUB, messages);
+        long place = events.monitor.reserve(MpregSystem.PUBSUB, messages);
         if (place >= 0) {
             EventRun begun = new EventRun(TYPE, MpregSystem.PUBSUB, details, messages);
-            hub.monitor.place(place, begun, now);
+            events.monitor.place(place, begun, now);
             run = begun;
         }
     }
@@ -148,12 +148,12 @@ public final class DeliveryRecorder {
         int all = unwatched;
         EventRun noted = run;
         if (noted != null) {
-            hub.monitor.countAll(noted);
+            events.monitor.countAll(noted);
             all += noted.size();
             run = null;
         }
         if (all > 0) {
-            hub.delivered.add(all);
+            events.delivered.add(all);
         }
         unwatched = 0;
     }

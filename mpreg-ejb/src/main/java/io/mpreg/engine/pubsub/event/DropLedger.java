@@ -36,7 +36,7 @@ public final class DropLedger {
     /**
      * @param capacity how many of the last drops are remembered
      */
-    public DropLedger(int capacity, Clock clock) {
+    DropLedger(int capacity, Clock clock) {
         this.capacity = capacity;
         this.warnings = new RateLimit(Duration.ofSeconds(10), clock);
         for (DropReason reason : DropReason.values()) {
@@ -49,7 +49,7 @@ public final class DropLedger {
      *
      * @param owner tells whose they were
      */
-    public long add(DropRun drops, Supplier<SubscriptionOwner> owner) {
+    long add(DropRun drops, Supplier<SubscriptionOwner> owner) {
         long sum;
         synchronized (lock) {
             counts.merge(drops.reason(), (long) drops.size(), Long::sum);

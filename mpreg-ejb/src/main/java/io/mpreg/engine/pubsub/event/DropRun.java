@@ -4,7 +4,6 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.EventRun;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -52,7 +51,7 @@ public final class DropRun {
     }
 
     public void add(UnifiedMessage message) {
-        events.add(message.id(), ExchangeContext.correlation(message), message.topic(), millis, 0);
+        events.add(message.id(), ExchangeEvents.correlation(message), message.topic(), millis, 0);
     }
 
     boolean isOf(String someone, DropReason why) {
@@ -75,11 +74,11 @@ public final class DropRun {
         return reason;
     }
 
-    public long millis() {
+    long millis() {
         return millis;
     }
 
-    public EventRun events() {
+    EventRun events() {
         return events;
     }
 

@@ -23,7 +23,7 @@ public final class DropSweep {
     private final Set<PendingDrops> active = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean due = new AtomicBoolean();
 
-    public DropSweep(Platform platform) {
+    DropSweep(Platform platform) {
         this.platform = platform;
     }
 

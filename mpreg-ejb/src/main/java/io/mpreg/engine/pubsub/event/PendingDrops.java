@@ -1,8 +1,5 @@
 package io.mpreg.engine.pubsub.event;
 
-import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
-import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
@@ -25,8 +22,8 @@ public final class PendingDrops implements Runnable {
     /** How many runs wait for whoever was asked to tell of them, before somebody else is. */
     private static final int MAX_UNREPORTED_RUNS = 16;
 
-    private final ExchangeContext hub;
-    private final Subscriber subscriber;
+    private final ExchangeEvents events;
+    private final Source subscriber;
     private final Object lock;
 
     // Guarded by the lock.
@@ -40,8 +37,8 @@ public final class PendingDrops implements Runnable {
     /**
      * @param lock the lock of the subscriber
      */
-    public PendingDrops(ExchangeContext hub, Subscriber subscriber, Object lock) {
-        this.hub = hub;
+    public PendingDrops(ExchangeEvents events, Source subscriber, Object lock) {
+        this.events = events;
         this.subscriber = subscriber;
         this.lock = lock;
     }
@@ -69,7 +66,7 @@ public final class PendingDrops implements Runnable {
         if (before != null) {
             length = before.isFull() ? Math.min(MAX_RUN, 2 * before.size()) : before.size();
         }
-        long now = hub.platform.clock().millis();
+        long now = events.clock.millis();
         DropRun begun = new DropRun(subscriber.id(), reason, length, now, before);
         runs.add(begun);
         last = begun;
@@ -83,7 +80,7 @@ public final class PendingDrops implements Runnable {
         synchronized (lock) {
             told = take();
         }
-        hub.sweep.add(this);
+        events.sweep.add(this);
         report(told);
     }
 
@@ -114,14 +111,21 @@ public final class PendingDrops implements Runnable {
 
     private void report(List<DropRun> told) {
         for (DropRun run : told) {
-            hub.dropped(run, subscriber::owner);
-            boolean ends =
-                    run.reason() == DropReason.DISCONNECTED
-                            || run.reason() == DropReason.MEMORY
-                                    && subscriber.terms().onSlow() == SlowConsumerPolicy.DISCONNECT;
-            if (ends) {
-                subscriber.disconnect(run);
-            }
+            events.dropped(run, subscriber::owner);
+            subscriber.onDropped(run);
         }
+    }
+
+    /** The subscriber that drops the messages. */
+    public interface Source {
+
+        /** Returns the current id of the subscription. */
+        String id();
+
+        /** Returns the current owner of the subscription. */
+        SubscriptionOwner owner();
+
+        /** Reacts to drops that have been reported. Called without the subscriber's lock. */
+        void onDropped(DropRun run);
     }
 }

@@ -3,7 +3,6 @@ package io.mpreg.engine.pubsub.event;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.monitor.EventRun;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +40,14 @@ public final class PublicationRecorder {
         if (!monitor.watches(MpregSystem.PUBSUB)) {
             return;
         }
-        Object correlation = ExchangeContext.correlation(message);
+        Object correlation = ExchangeEvents.correlation(message);
         boolean alone = fresh && correlation == message.id();
         EventRun to = run;
         if (to == null || to.size() == to.capacity() || !fits(alone)) {
             to = next(now, alone);
         }
         if (to == null) {
-            monitor.remember(ExchangeContext.event(TYPE, message, 0, true, Map.of()), now);
+            monitor.remember(ExchangeEvents.event(TYPE, message, 0, true, Map.of()), now);
         } else {
             to.add(message.id(), correlation, message.topic(), now, 0);
         }

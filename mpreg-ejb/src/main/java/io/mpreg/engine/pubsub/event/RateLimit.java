@@ -15,7 +15,7 @@ public final class RateLimit {
     private final Clock clock;
     private final AtomicLong due;
 
-    public RateLimit(Duration every, Clock clock) {
+    RateLimit(Duration every, Clock clock) {
         this.nanos = every.toNanos();
         this.clock = clock;
         this.due = new AtomicLong(clock.nanos());

@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.monitor.EventRun;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.Map;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads; those that deliver different messages
  * at a time share nothing.
  */
-public final class SharedDeliveryRuns {
+final class SharedDeliveryRuns {
 
     private volatile @Nullable EventRun last;
 
@@ -30,10 +29,10 @@ public final class SharedDeliveryRuns {
             UnifiedMessage message = batch.get(from + i);
             run.add(
                     message.id(),
-                    ExchangeContext.correlation(message),
+                    ExchangeEvents.correlation(message),
                     message.topic(),
                     now,
-                    ExchangeContext.latency(message, now, false));
+                    ExchangeEvents.latency(message, now, false));
         }
         last = run;
         return run;

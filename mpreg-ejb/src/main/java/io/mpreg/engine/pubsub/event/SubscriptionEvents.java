@@ -3,15 +3,18 @@ package io.mpreg.engine.pubsub.event;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.engine.monitor.Event;
-import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
@@ -33,10 +36,16 @@ public final class SubscriptionEvents {
     private static final String SLOW = "slow_consumer";
     private static final TopicName SLOW_CONSUMER = Taxonomy.MONITORING_ALERT.topic(WARNING, SLOW);
 
-    private final ExchangeContext hub;
+    private final NodeInfo node;
+    private final Router router;
+    private final UlidSource ulids;
+    private final Clock clock;
 
-    public SubscriptionEvents(ExchangeContext hub) {
-        this.hub = hub;
+    public SubscriptionEvents(NodeInfo node, Router router, UlidSource ulids, Clock clock) {
+        this.node = node;
+        this.router = router;
+        this.ulids = ulids;
+        this.clock = clock;
     }
 
     /**
@@ -60,10 +69,10 @@ public final class SubscriptionEvents {
             return;
         }
         TopicName topic = topic(id, "failed");
-        if (hub.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+        if (router.reachesAnyone(topic, MessageKind.CONTROL)) {
             Map<String, Object> facts = new LinkedHashMap<>();
             facts.put("subscription", id);
-            facts.put("node", hub.node.node());
+            facts.put("node", node.node());
             facts.put("topic", message.topic().value());
             facts.put("messageId", message.id().toString());
             facts.put("error", Map.of("code", code, "message", reason));
@@ -72,16 +81,16 @@ public final class SubscriptionEvents {
     }
 
     /** An alert that a subscriber loses messages because it is slower than the publishers. */
-    public void slow(DropRun drops, long dropped, SubscriptionOwner owner) {
+    void slow(DropRun drops, long dropped, SubscriptionOwner owner) {
         Event first = drops.first();
         TopicName topic = first.topic();
         if (topic != null
                 && !topic.isControl()
-                && hub.router.reachesAnyone(SLOW_CONSUMER, MessageKind.CONTROL)) {
+                && router.reachesAnyone(SLOW_CONSUMER, MessageKind.CONTROL)) {
             Map<String, Object> facts = new LinkedHashMap<>();
             facts.put("severity", WARNING);
             facts.put("type", SLOW);
-            facts.put("node", hub.node.node());
+            facts.put("node", node.node());
             facts.put("subscription", drops.subscription());
             facts.putAll(owner.facts());
             facts.put("topic", topic.value());
@@ -97,10 +106,10 @@ public final class SubscriptionEvents {
 
     private void lifecycle(String id, SubscriptionTerms terms, String user, String what) {
         TopicName topic = topic(id, what);
-        if (hub.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+        if (router.reachesAnyone(topic, MessageKind.CONTROL)) {
             Map<String, Object> facts = new LinkedHashMap<>();
             facts.put("subscription", id);
-            facts.put("node", hub.node.node());
+            facts.put("node", node.node());
             facts.put(
                     "patterns",
                     List.copyOf(
@@ -111,17 +120,17 @@ public final class SubscriptionEvents {
     }
 
     private void send(TopicName topic, Map<String, Object> facts, Headers headers) {
-        hub.router.dispatch(
+        router.dispatch(
                 new UnifiedMessage(
-                        hub.ulids.next(),
+                        ulids.next(),
                         topic,
                         MessageKind.CONTROL,
                         Guarantee.FIRE_AND_FORGET,
                         Priority.NORMAL,
                         Payload.json(Json.write(facts)),
                         headers,
-                        Provenance.local(MpregSystem.PUBSUB, hub.node.cluster()),
-                        hub.platform.clock().millis(),
+                        Provenance.local(MpregSystem.PUBSUB, node.cluster()),
+                        clock.millis(),
                         UnifiedMessage.NO_DEADLINE));
     }
 

@@ -167,8 +167,8 @@ public final class Publisher {
         int matched;
         List<BlockedOffers.Offer> debts = List.of();
         hub.sequencer.lock();
-        StorageOutcomes before = hub.keeping;
-        hub.keeping = keeping;
+        StorageOutcomes before = hub.keeping();
+        hub.keeping(keeping);
         try {
             boolean exact = message.guarantee() == Guarantee.EXACTLY_ONCE;
             DeduplicationWindow.First first = exact ? deduplication.find(message.id()) : null;
@@ -184,7 +184,7 @@ public final class Publisher {
             }
             debts = hub.sequencer.isOutermost() ? hub.owed.take() : debts;
         } finally {
-            hub.keeping = before;
+            hub.keeping(before);
             hub.sequencer.unlock();
         }
         debts.forEach(BlockedOffers.Offer::complete);
@@ -254,7 +254,7 @@ public final class Publisher {
     /* In the turn of the message. */
     private int sequence(UnifiedMessage message, long now, boolean patient, boolean fresh) {
         relief.before(message);
-        hub.published.add(1);
+        hub.events.published.add(1);
         publications.add(message, now, fresh);
         if (!backlog.isOff()) {
             backlog.add(message, now);

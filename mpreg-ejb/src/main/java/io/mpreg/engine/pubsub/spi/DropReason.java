@@ -1,7 +1,5 @@
 package io.mpreg.engine.pubsub.spi;
 
-import io.mpreg.api.topic.SlowConsumerPolicy;
-
 /** Why a message did not reach a subscriber. */
 public enum DropReason {
     /** The buffer was full, and the oldest message in it went. */
@@ -40,15 +38,5 @@ public enum DropReason {
     /** Whether the subscriber misses a message that it would have wanted. */
     public boolean isLoss() {
         return this != COALESCED && this != EXPIRED;
-    }
-
-    /** Why a message goes when the buffer of a subscription with that policy is full. */
-    public static DropReason of(SlowConsumerPolicy policy) {
-        return switch (policy) {
-            case DROP_OLDEST, COALESCE -> OLDEST;
-            case DROP_NEWEST -> NEWEST;
-            case BLOCK -> BLOCKED;
-            case DISCONNECT -> DISCONNECTED;
-        };
     }
 }

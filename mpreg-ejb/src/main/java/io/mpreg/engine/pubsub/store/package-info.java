@@ -1,4 +1,7 @@
-/** Durable names that survive a restart, in a journal of their own. For the node. */
+/**
+ * The journal that stores persistent durable names and their messages. The node opens it and passes
+ * it to the exchange. Start at {@link io.mpreg.engine.pubsub.store.JournalDurables}.
+ */
 @NullMarked
 package io.mpreg.engine.pubsub.store;
 

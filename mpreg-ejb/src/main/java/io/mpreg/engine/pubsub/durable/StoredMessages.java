@@ -4,7 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
-import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.lang.System.Logger;
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class StoredCustody implements PersistentMessages {
+final class StoredMessages implements PersistentMessages {
 
-    private static final Logger LOG = System.getLogger(StoredCustody.class.getName());
+    private static final Logger LOG = System.getLogger(StoredMessages.class.getName());
 
     private final ExchangeContext hub;
     private final DurableStore store;
@@ -31,7 +30,7 @@ final class StoredCustody implements PersistentMessages {
     /** Bytes of payloads that only the store has; guarded by tickets. */
     private long away;
 
-    StoredCustody(ExchangeContext hub, DurableStore store, String name) {
+    StoredMessages(ExchangeContext hub, DurableStore store, String name) {
         this.hub = hub;
         this.store = store;
         this.name = name;
@@ -103,9 +102,9 @@ final class StoredCustody implements PersistentMessages {
     }
 
     @Override
-    public StorageOutcomes.Saving save(UnifiedMessage message) {
+    public Write save(UnifiedMessage message) {
         CompletableFuture<Void> saved = new CompletableFuture<>();
-        return new StorageOutcomes.Saving(store.append(name, message, saved), saved);
+        return new Write(store.append(name, message, saved), saved);
     }
 
     @Override
@@ -116,15 +115,15 @@ final class StoredCustody implements PersistentMessages {
                 tickets.put(message, ticket);
             }
         } catch (MpregException e) {
-            hub.unsaved.increment();
-            if (hub.warnings.allows()) {
+            hub.events.unsaved.increment();
+            if (hub.events.warnings.allows()) {
                 LOG.log(
                         Logger.Level.WARNING,
                         "a message on '"
                                 + message.topic()
                                 + "' waits in memory only for a durable name, because it could not"
                                 + " be kept on disk; "
-                                + hub.unsaved.sum()
+                                + hub.events.unsaved.sum()
                                 + " such messages on this node so far",
                         e);
             }
