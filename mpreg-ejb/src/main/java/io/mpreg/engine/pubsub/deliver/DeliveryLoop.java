@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> {@link #run} is called once for each time that the subscription says that it
  * is to begin; everything else happens on the listener's executor.
  */
-final class DeliveryLoop implements Runnable {
+final class DeliveryLoop implements CooperativeTask {
 
     /** One message in 64 is measured. */
     private static final int SAMPLED = 63;
@@ -52,6 +53,9 @@ final class DeliveryLoop implements Runnable {
     private final Subscriber subscriber;
     private final Outflow outflow;
 
+    /** Starts the loop. Allocated once, because it is deferred for many messages. */
+    final Runnable starter = this::start;
+
     // What goes straight to a listener; of the one whom the subscription told to begin. Made when
     // it is needed, since many subscriptions are idle.
     private @Nullable DeliveryBatch prompt;
@@ -72,15 +76,14 @@ final class DeliveryLoop implements Runnable {
     }
 
     /** Begins to deliver. */
-    @Override
-    public void run() {
+    private void start() {
         ListenerAdapter to = subscriber.listener();
         DeliveryBatch passed = prompt;
         boolean here =
                 passed != null && passed.count() > 0
                         || to != null && to.isPrompt() && !readsStore();
         if (!here || deliverPromptly()) {
-            hand(new Turn(this::work, null));
+            resume(this);
         }
     }
 
@@ -140,15 +143,15 @@ final class DeliveryLoop implements Runnable {
         return made;
     }
 
-    private boolean hand(Turn turn) {
+    @Override
+    public boolean resume(Runnable task) {
         ListenerAdapter to = subscriber.listener();
         try {
             if (to != null) {
-                to.executor().execute(turn);
-                turn.returned();
+                to.executor().execute(task);
                 return true;
             }
-            return outflow.rest() && hand(new Turn(this::work, null));
+            return outflow.rest() && resume(task);
         } catch (RuntimeException e) {
             outflow.giveUp();
             if (hub.events.warnings.allows()) {
@@ -164,22 +167,12 @@ final class DeliveryLoop implements Runnable {
         return false;
     }
 
-    private void work() {
-        Turn next;
-        do {
-            if (!deliverSome()) {
-                return;
-            }
-            next = new Turn(this::work, Thread.currentThread());
-        } while (hand(next) && next.wasNested());
-    }
-
-    /* Returns whether there is more to do. */
-    private boolean deliverSome() {
+    @Override
+    public boolean step() {
         DeliveryBatch batch = new DeliveryBatch();
         DeliveryRecorder deliveries = new DeliveryRecorder(hub.events);
         long end = 0;
-        for (int turn = 0; turn < TURNS; turn++) {
+        for (int round = 0; round < TURNS; round++) {
             int left = TURN;
             while (left > 0) {
                 ListenerAdapter to = outflow.take(batch, left);
@@ -187,14 +180,14 @@ final class DeliveryLoop implements Runnable {
                     deliver(to, batch, deliveries);
                     left -= batch.count();
                     finish(batch, to);
-                } else if (turn == 0 && TURN - left < BUSY || !more()) {
+                } else if ((round == 0 && TURN - left < BUSY) || !more()) {
                     if (!outflow.rest()) {
                         return false;
                     }
                 }
             }
             long now = hub.platform.clock().nanos();
-            end = turn == 0 ? now + NANOS : end;
+            end = round == 0 ? now + NANOS : end;
             if (now - end >= 0) {
                 break;
             }

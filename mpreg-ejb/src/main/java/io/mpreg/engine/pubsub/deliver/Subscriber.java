@@ -348,7 +348,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     /* What must happen outside the lock. */
     private void settle(boolean start, boolean tell) {
         if (start) {
-            hub.sequencer.defer(courier);
+            hub.sequencer.defer(courier.starter);
         }
         if (tell) {
             hub.sequencer.defer(drops());
