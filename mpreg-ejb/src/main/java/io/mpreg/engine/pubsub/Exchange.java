@@ -1,12 +1,9 @@
 package io.mpreg.engine.pubsub;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.MessageListener;
-import io.mpreg.api.topic.Publication;
-import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
@@ -39,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -62,10 +58,9 @@ public final class Exchange implements AutoCloseable {
     private final Subscriptions subscriptions;
     private final DurableNames durables;
     private final Publisher publishing;
-    private final GuaranteedPublisher kept;
+    private final GuaranteedPublisher guaranteed;
     private final Burst burst;
     private volatile @Nullable Function<ClientContext, QueueClient> queues;
-    private volatile boolean closed;
 
     public Exchange(
             PubSubSettings settings,
@@ -107,7 +102,7 @@ public final class Exchange implements AutoCloseable {
         this.publishing =
                 new Publisher(
                         hub, backlog, new MemoryPressure(hub, backlog, subscriptions::stream));
-        this.kept = new GuaranteedPublisher(hub, publishing);
+        this.guaranteed = new GuaranteedPublisher(hub, publishing);
         this.burst = new Burst(publishing);
         durables.restore();
         sweepLater();
@@ -125,18 +120,7 @@ public final class Exchange implements AutoCloseable {
 
     /** Pub/sub for one client; subscription ids belong to what this returns. */
     public TopicClient client(ClientContext context) {
-        return new ExchangeClient(this, context);
-    }
-
-    /**
-     * Keeps a message that was published elsewhere or by the node itself, and brings it to everyone
-     * it reaches here.
-     *
-     * @return how many subscriptions and remote links that were
-     */
-    public int distribute(UnifiedMessage message) {
-        checkOpen();
-        return publishing.distribute(message);
+        return new ExchangeClient(this, publishing, guaranteed, context);
     }
 
     /** Lets clients publish several messages in one go. */
@@ -168,24 +152,9 @@ public final class Exchange implements AutoCloseable {
     /** Ends every subscription; no listener is at work when this returns. */
     @Override
     public void close() {
-        closed = true;
+        hub.close();
         subscriptions.closeAll();
         durables.close();
-    }
-
-    PublishReceipt publish(ClientContext context, Publication publication, boolean mayWait) {
-        checkOpen();
-        return publishing.publish(context, publication, mayWait);
-    }
-
-    /** Publishes a message that is to be kept; completes on any thread. */
-    CompletableFuture<PublishReceipt> publishForGood(
-            ClientContext context,
-            Optional<QueueClient> to,
-            Publication publication,
-            boolean waits) {
-        checkOpen();
-        return kept.publish(context, to, publication, waits);
     }
 
     /** The queues of the node for a client; empty if it has none. */
@@ -204,7 +173,7 @@ public final class Exchange implements AutoCloseable {
 
     /** What a subscriber asks for, checked as far as it is not a matter of what is there. */
     SubscriptionTerms terms(ClientContext context, SubscriptionSpec spec) {
-        checkOpen();
+        hub.checkOpen();
         SubscriptionTerms terms = SubscriptionTerms.of(spec, hub.settings);
         terms.check(context.caller());
         return terms;
@@ -235,15 +204,15 @@ public final class Exchange implements AutoCloseable {
                                 replay,
                                 before)
                         : open(spec, terms, outlet, replay, before);
-        if (closed) {
+        if (hub.isClosed()) {
             subscriptions.closeAll();
-            checkOpen();
+            hub.checkOpen();
         }
         return place;
     }
 
     List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
-        checkOpen();
+        hub.checkOpen();
         long now = hub.platform.clock().millis();
         List<UnifiedMessage> newest = backlog.latest(new PatternSet(List.of(pattern)), limit);
         newest.removeIf(message -> message.deadline() <= now);
@@ -281,18 +250,12 @@ public final class Exchange implements AutoCloseable {
         return caller.origin() == Caller.Origin.REMOTE ? "" : "app " + caller.application();
     }
 
-    private void checkOpen() {
-        if (closed) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
-        }
-    }
-
     private void sweepLater() {
         hub.platform.timers().schedule(SWEEP, this::sweep);
     }
 
     private void sweep() {
-        if (!closed) {
+        if (!hub.isClosed()) {
             hub.platform.workers().execute(backlog::sweep);
             sweepLater();
         }

@@ -14,6 +14,8 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
+import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
+import io.mpreg.engine.pubsub.publish.Publisher;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
@@ -38,33 +40,42 @@ final class ExchangeClient implements TopicClient {
     private static final int TIDY_FROM = 64;
 
     private final Exchange exchange;
+    private final Publisher publisher;
+    private final GuaranteedPublisher guaranteed;
     private final ClientContext context;
     private final Map<String, SubscriptionHandle> subscriptions = new ConcurrentHashMap<>();
-    private volatile @Nullable Optional<QueueClient> queues;
+    private volatile Optional<QueueClient> queues = Optional.empty();
 
     /** With how many subscriptions those that are over are looked for. */
     private volatile int tidyAt = TIDY_FROM;
 
-    ExchangeClient(Exchange exchange, ClientContext context) {
+    ExchangeClient(
+            Exchange exchange,
+            Publisher publisher,
+            GuaranteedPublisher guaranteed,
+            ClientContext context) {
         this.exchange = exchange;
+        this.publisher = publisher;
+        this.guaranteed = guaranteed;
         this.context = context;
     }
 
     @Override
     public PublishReceipt publish(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            return await(exchange.publishForGood(context, queues(), publication, true));
+            return await(guaranteed.publish(context, queues(), publication, true));
         }
-        return exchange.publish(context, publication, true);
+        return publisher.publish(context, publication, true);
     }
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
         try {
             if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-                return shown(exchange.publishForGood(context, queues(), publication, false));
+                return shown(guaranteed.publish(context, queues(), publication, false));
             }
-            return CompletableFuture.completedFuture(exchange.publish(context, publication, false));
+            return CompletableFuture.completedFuture(
+                    publisher.publish(context, publication, false));
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -72,7 +83,7 @@ final class ExchangeClient implements TopicClient {
 
     private Optional<QueueClient> queues() {
         Optional<QueueClient> known = queues;
-        if (known == null) {
+        if (known.isEmpty()) {
             known = exchange.queues(context);
             queues = known;
         }

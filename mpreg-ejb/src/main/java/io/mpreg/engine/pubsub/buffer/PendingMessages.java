@@ -62,9 +62,8 @@ public final class PendingMessages {
         return live() == 0 && replayed() == 0;
     }
 
-    /** Whether nothing waits, and nobody needs to see what comes before it is delivered. */
-    public boolean isIdle() {
-        return isEmpty() && persistence == null && coalesceBy == null;
+    public boolean coalesces() {
+        return coalesceBy != null;
     }
 
     /** How many messages come before the live ones. */

@@ -1,59 +1,86 @@
 package io.mpreg.engine.pubsub.deliver;
 
+import io.mpreg.engine.pubsub.backlog.Sequencer;
+import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
+import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.route.UnifiedMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way past the mailbox of a subscription. While nothing waits there, what a publisher's turn
- * brings goes straight to a listener that takes messages on the publisher's thread: it comes when
- * the turn is over, as it would from the mailbox.
+ * The short cut that takes messages from a publisher to a listener without the buffer and, after
+ * the first message, without the subscriber's lock.
  *
- * <p><b>Threads.</b> Begun under the lock of the subscription. The publisher alone finds itself
- * here, and ends it.
+ * <ol>
+ *   <li>The bypass opens only if it {@link #applies}.
+ *   <li>It takes the publisher's further messages until the credit or the batch is used up. All
+ *       later messages go to the buffer, which preserves their order.
+ *   <li>It closes when the publisher releases the sequencer lock. The publisher's thread then
+ *       delivers the batch, ahead of any buffered message.
+ * </ol>
+ *
+ * <p><b>Threads.</b> Opened and closed under the subscriber's lock, and confined to the publisher's
+ * thread in between. Other threads only call {@link #isMine}.
  */
 final class BufferBypass {
 
-    private final DeliveryLoop courier;
+    private final DeliveryBatch batch;
     private @Nullable Thread publisher;
-    private long left;
-    private @Nullable ListenerAdapter to;
+    private @Nullable ListenerAdapter listener;
+    private long credit;
 
-    BufferBypass(DeliveryLoop courier) {
-        this.courier = courier;
+    BufferBypass(DeliveryBatch batch) {
+        this.batch = batch;
     }
 
     /**
-     * Begins with a message of the calling thread.
+     * Returns whether a message may skip the buffer: nothing is ahead of it, it need not be stored
+     * or coalesced, and the listener accepts it on the publisher's thread.
      *
-     * @param most how many messages may go this way
+     * @param idle whether the subscription is open and its delivery loop is not running
      */
-    void begin(UnifiedMessage first, ListenerAdapter listener, long most) {
-        publisher = Thread.currentThread();
-        to = listener;
-        courier.pass(first);
-        left = most - 1;
+    static boolean applies(
+            boolean idle,
+            long credit,
+            PendingMessages pending,
+            Sequencer sequencer,
+            ListenerAdapter listener) {
+        return idle
+                && credit > 0
+                && pending.isEmpty()
+                && !pending.isPersistent()
+                && !pending.coalesces()
+                && sequencer.isHeld()
+                && listener.isPrompt();
     }
 
-    /** Whether it is for the messages of the calling thread. */
+    /** Opens the bypass for the calling thread, for at most {@code allowed} messages. */
+    void open(UnifiedMessage first, ListenerAdapter to, long allowed) {
+        publisher = Thread.currentThread();
+        listener = to;
+        credit = allowed;
+        add(first);
+    }
+
+    /** Returns whether the calling thread has opened the bypass. */
     boolean isMine() {
         return publisher == Thread.currentThread();
     }
 
-    /** Takes another message; once one has no room, those behind it have to wait as well. */
-    boolean pass(UnifiedMessage message) {
-        if (left > 0 && courier.pass(message)) {
-            left--;
+    /** Adds a message; once this returns false, it does so until the bypass opens again. */
+    boolean add(UnifiedMessage message) {
+        if (credit > 0 && batch.add(message)) {
+            credit--;
             return true;
         }
-        left = 0;
+        credit = 0;
         return false;
     }
 
-    /** Ends it; returns where the messages go. */
-    @Nullable ListenerAdapter end() {
-        ListenerAdapter listener = to;
+    /** Closes the bypass and returns the listener that its messages are for. */
+    @Nullable ListenerAdapter close() {
+        ListenerAdapter to = listener;
         publisher = null;
-        to = null;
-        return listener;
+        listener = null;
+        return to;
     }
 }

@@ -4,9 +4,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
+import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -51,7 +53,28 @@ final class DeliveryLoop implements CooperativeTask {
 
     private final ExchangeContext hub;
     private final Subscriber subscriber;
-    private final Outflow outflow;
+    private final SubscriberLock lock;
+    private final PendingMessages stock;
+
+    /** Where messages go; null while nobody listens. */
+    volatile @Nullable ListenerAdapter outlet;
+
+    volatile boolean ended;
+    private volatile boolean lookingOut;
+
+    // Guarded by the lock.
+    private long credit;
+
+    /** Whether another listener is about to come. */
+    private boolean changing;
+
+    private boolean opening = true;
+    private boolean scheduled;
+    private boolean drained;
+    private @Nullable Thread runner;
+
+    /** Made for the first message that goes past the mailbox. */
+    private @Nullable BufferBypass bypass;
 
     /** Starts the loop. Allocated once, because it is deferred for many messages. */
     final Runnable starter = this::start;
@@ -61,27 +84,206 @@ final class DeliveryLoop implements CooperativeTask {
     private @Nullable DeliveryBatch prompt;
     private @Nullable DeliveryRecorder prompted;
 
-    DeliveryLoop(ExchangeContext hub, Subscriber subscriber, Outflow outflow) {
+    DeliveryLoop(
+            ExchangeContext hub,
+            Subscriber subscriber,
+            SubscriberLock lock,
+            PendingMessages stock,
+            long credit) {
         this.hub = hub;
         this.subscriber = subscriber;
-        this.outflow = outflow;
+        this.lock = lock;
+        this.stock = stock;
+        this.credit = credit;
+    }
+
+    // ---- under the lock
+
+    /** Whether nothing is delivered before {@link #open}. */
+    boolean isOpening() {
+        return opening;
+    }
+
+    void open() {
+        opening = false;
     }
 
     /**
-     * Takes a message that need not wait, to be delivered by {@link #run}; false if there is no
-     * room.
+     * Turns to another listener.
+     *
+     * @param allowed how many messages that one allows
+     * @param waits whether it gets nothing before {@link #open}
      */
-    boolean pass(UnifiedMessage message) {
-        return prompt().add(message);
+    void turnTo(ListenerAdapter to, long allowed, boolean waits) {
+        outlet = to;
+        changing = false;
+        credit = allowed;
+        opening |= waits;
+    }
+
+    /**
+     * Leaves the listener.
+     *
+     * @param forAnother whether another one is about to come
+     */
+    void leave(boolean forAnother) {
+        outlet = null;
+        changing = forAnother;
+    }
+
+    /** Whether nobody listens, for some time. */
+    boolean isAway() {
+        return outlet == null && !changing;
+    }
+
+    void allow(int messages) {
+        credit += credit == SubscriptionTerms.UNLIMITED ? 0 : messages;
+    }
+
+    /** Whether the calling thread is at work for the listener. */
+    boolean isMine() {
+        return runner == Thread.currentThread();
+    }
+
+    /**
+     * Waits until the listener is quiet, unless it is the one that waits.
+     *
+     * @return false if it was not within the time
+     */
+    boolean awaitQuiet(Duration time) {
+        return isMine() || lock.await(time, () -> runner == null);
+    }
+
+    /** Takes out what waits, for good: what comes back from the listener is handed on. */
+    List<UnifiedMessage> drain() {
+        drained = true;
+        return stock.drain();
+    }
+
+    /** Whether a run of deliveries has to begin now. */
+    boolean starts() {
+        if (scheduled) {
+            if (lookingOut) {
+                lookingOut = false;
+            }
+            return false;
+        }
+        scheduled = isDeliverable();
+        return scheduled;
+    }
+
+    private boolean isDeliverable() {
+        return !stock.isEmpty() && credit > 0 && !ended && !opening && outlet != null;
+    }
+
+    /** Opens the bypass with a message if its rule allows that; the caller then starts the loop. */
+    boolean openBypass(UnifiedMessage message) {
+        ListenerAdapter to = outlet;
+        if (to == null
+                || !BufferBypass.applies(
+                        !scheduled && !opening, credit, stock, hub.sequencer, to)) {
+            return false;
+        }
+        if (bypass == null) {
+            bypass = new BufferBypass(prompt());
+        }
+        bypass.open(message, to, credit);
+        runner = Thread.currentThread();
+        scheduled = true;
+        return true;
+    }
+
+    // ---- without the lock
+
+    /** The way past the mailbox that the calling thread has begun; null if it has not. */
+    private @Nullable BufferBypass bypass() {
+        BufferBypass open = bypass;
+        return open != null && open.isMine() ? open : null;
+    }
+
+    /** Adds a message to the calling thread's open bypass; returns false if that is impossible. */
+    boolean addToBypass(UnifiedMessage message) {
+        BufferBypass open = bypass();
+        return open != null && !ended && open.add(message);
+    }
+
+    /** How many messages wait or are with the listener. */
+    int load() {
+        synchronized (lock) {
+            return stock.size() + (runner == null ? 0 : 1);
+        }
+    }
+
+    /**
+     * Takes messages out, for their delivery; those that went past the mailbox are in the batch
+     * already.
+     *
+     * @return where they go; null if there is nothing to do
+     */
+    private @Nullable ListenerAdapter take(DeliveryBatch batch, int most) {
+        synchronized (lock) {
+            BufferBypass past = bypass();
+            if (past != null) {
+                spend(batch.count());
+                return past.close();
+            }
+            ListenerAdapter to = outlet;
+            if (to == null || !isDeliverable()) {
+                return null;
+            }
+            runner = Thread.currentThread();
+            stock.fill(batch, Math.min(credit, most));
+            spend(batch.count());
+            if (lock.hasWaiters() && stock.isHalfEmpty()) {
+                // Publishers wake up to much room at once rather than to a little every time.
+                lock.wake();
+            }
+            return to;
+        }
+    }
+
+    private void spend(int messages) {
+        credit -= credit == SubscriptionTerms.UNLIMITED ? 0 : messages;
+    }
+
+    /**
+     * Ends the delivery of a batch.
+     *
+     * @param to where it went
+     * @param terms what is wanted of the rest
+     * @return what was not delivered and cannot be put back, because the subscription has ended
+     */
+    private void finish(DeliveryBatch batch, ListenerAdapter to) {
+        List<UnifiedMessage> left = List.of();
+        synchronized (lock) {
+            stock.delivered(batch);
+            int rest = batch.count() - batch.delivered();
+            if (rest > 0 && drained) {
+                left = batch.undelivered();
+            } else if (rest > 0) {
+                stock.putBack(batch, subscriber.terms());
+                allow(outlet == to ? rest : 0);
+            }
+            batch.clear();
+            runner = null;
+            lock.wake();
+        }
+        subscriber.handOver(left);
+    }
+
+    /** Ends a run of deliveries, unless there is more; returns whether there is. */
+    private boolean hasMoreOrStops() {
+        synchronized (lock) {
+            scheduled = isDeliverable();
+            stock.trim();
+            return scheduled;
+        }
     }
 
     /** Begins to deliver. */
     private void start() {
-        ListenerAdapter to = subscriber.listener();
-        DeliveryBatch passed = prompt;
-        boolean here =
-                passed != null && passed.count() > 0
-                        || to != null && to.isPrompt() && !readsStore();
+        ListenerAdapter to = outlet;
+        boolean here = bypass() != null || (to != null && to.isPrompt() && !readsStore());
         if (!here || deliverPromptly()) {
             resume(this);
         }
@@ -117,12 +319,12 @@ final class DeliveryLoop implements CooperativeTask {
     /* Returns whether there is more to do. */
     private boolean deliverPromptly() {
         DeliveryBatch batch = prompt();
-        ListenerAdapter to = outflow.take(batch, TURN);
+        ListenerAdapter to = take(batch, TURN);
         if (to != null) {
             deliver(to, batch, prompted());
             finish(batch, to);
         }
-        return outflow.rest();
+        return hasMoreOrStops();
     }
 
     private DeliveryBatch prompt() {
@@ -145,15 +347,17 @@ final class DeliveryLoop implements CooperativeTask {
 
     @Override
     public boolean resume(Runnable task) {
-        ListenerAdapter to = subscriber.listener();
+        ListenerAdapter to = outlet;
         try {
             if (to != null) {
                 to.executor().execute(task);
                 return true;
             }
-            return outflow.rest() && resume(task);
+            return hasMoreOrStops() && resume(task);
         } catch (RuntimeException e) {
-            outflow.giveUp();
+            synchronized (lock) {
+                scheduled = false;
+            }
             if (hub.events.warnings.allows()) {
                 LOG.log(
                         Logger.Level.WARNING,
@@ -175,13 +379,13 @@ final class DeliveryLoop implements CooperativeTask {
         for (int round = 0; round < TURNS; round++) {
             int left = TURN;
             while (left > 0) {
-                ListenerAdapter to = outflow.take(batch, left);
+                ListenerAdapter to = take(batch, left);
                 if (to != null) {
                     deliver(to, batch, deliveries);
                     left -= batch.count();
                     finish(batch, to);
                 } else if ((round == 0 && TURN - left < BUSY) || !more()) {
-                    if (!outflow.rest()) {
+                    if (!hasMoreOrStops()) {
                         return false;
                     }
                 }
@@ -192,14 +396,16 @@ final class DeliveryLoop implements CooperativeTask {
                 break;
             }
         }
-        return outflow.rest();
+        return hasMoreOrStops();
     }
 
     /* Publishers that are at work send the next message sooner than another thread could wake up. */
     private boolean more() {
-        outflow.lookOut();
+        synchronized (lock) {
+            lookingOut = !isDeliverable();
+        }
         for (int look = 0; look < LOOKS; look++) {
-            if (outflow.hasMore()) {
+            if (!lookingOut) {
                 gather();
                 return true;
             }
@@ -218,11 +424,6 @@ final class DeliveryLoop implements CooperativeTask {
         }
     }
 
-    private void finish(DeliveryBatch batch, ListenerAdapter to) {
-        List<UnifiedMessage> left = outflow.finish(batch, to, subscriber.terms());
-        Subscriptions.handOver(hub, subscriber, left);
-    }
-
     private void deliver(ListenerAdapter to, DeliveryBatch batch, DeliveryRecorder deliveries) {
         if (batch.hasDeadlines()) {
             subscriber.expire(batch, to);
@@ -236,7 +437,7 @@ final class DeliveryLoop implements CooperativeTask {
         if (veiled) {
             batch.redact(to::view);
         }
-        int done = to.deliver(batch, deliveries, () -> subscriber.isFor(to));
+        int done = to.deliver(batch, deliveries, () -> isFor(to));
         batch.unredact();
         deliveries.end();
         batch.delivered(done);
@@ -253,5 +454,10 @@ final class DeliveryLoop implements CooperativeTask {
                     TrafficClass.of(InterestKind.SUBSCRIPTION, first.topic()),
                     Math.max(0, hub.platform.clock().millis() - first.timestamp()));
         }
+    }
+
+    /** Returns whether messages still go to this listener. */
+    boolean isFor(ListenerAdapter to) {
+        return !ended && outlet == to;
     }
 }

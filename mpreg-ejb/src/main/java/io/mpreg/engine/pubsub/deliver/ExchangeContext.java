@@ -1,5 +1,7 @@
 package io.mpreg.engine.pubsub.deliver;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
@@ -31,6 +33,7 @@ public final class ExchangeContext {
     public final Sequencer sequencer = new Sequencer();
     public final BlockedOffers owed = new BlockedOffers(sequencer);
     final SubscriberGroups groups;
+    private volatile boolean closed;
 
     /** Learns who keeps the message that is on its way; null if nobody has to. Of the turn. */
     private @Nullable StorageOutcomes keeping;
@@ -67,5 +70,21 @@ public final class ExchangeContext {
     /** Sets the outcomes of the publication being dispatched. Needs the sequencer lock. */
     public void keeping(@Nullable StorageOutcomes current) {
         keeping = current;
+    }
+
+    /** Makes {@link #checkOpen} fail from now on. */
+    public void close() {
+        closed = true;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Refuses a request if the exchange is closed. */
+    public void checkOpen() {
+        if (closed) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+        }
     }
 }

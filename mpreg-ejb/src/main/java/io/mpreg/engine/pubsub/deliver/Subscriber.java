@@ -38,8 +38,8 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     private final ExchangeContext hub;
     private final Consumer<Subscriber> onDisconnect;
     private final SubscriberLock lock;
-    private final DeliveryLoop courier;
-    private final Outflow outflow;
+    private final DeliveryLoop loop;
+
     private volatile String id;
     private volatile SubscriptionTerms terms;
     private volatile @Nullable MpregException tooSlow;
@@ -66,8 +66,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         this.onDisconnect = onDisconnect;
         this.lock = new SubscriberLock(hub.platform.clock());
         this.pending = new PendingMessages(hub.settings, hub.holdings, terms, custody);
-        this.outflow = new Outflow(lock, pending, terms.credit());
-        this.courier = new DeliveryLoop(hub, this, outflow);
+        this.loop = new DeliveryLoop(hub, this, lock, pending, terms.credit());
     }
 
     /** A subscription with a listener. */
@@ -78,7 +77,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             @Nullable PersistentMessages custody,
             Consumer<Subscriber> onDisconnect) {
         this(hub, to.id(), terms, custody, onDisconnect);
-        outflow.outlet = to;
+        loop.outlet = to;
     }
 
     @Override
@@ -111,27 +110,27 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     public boolean isEnded() {
-        return outflow.ended;
+        return loop.ended;
     }
 
     public boolean isDetached() {
-        return outflow.outlet == null;
+        return loop.outlet == null;
     }
 
     public @Nullable ListenerAdapter listener() {
-        return outflow.outlet;
+        return loop.outlet;
     }
 
     /** Whose it is. */
     @Override
     public SubscriptionOwner owner() {
-        ListenerAdapter to = outflow.outlet;
+        ListenerAdapter to = loop.outlet;
         return to == null ? SubscriptionOwner.NOBODY : to.owner();
     }
 
     /** Whether that is still where messages go. */
     boolean isFor(ListenerAdapter to) {
-        return !outflow.ended && outflow.outlet == to;
+        return loop.isFor(to);
     }
 
     public boolean wants(UnifiedMessage message) {
@@ -140,7 +139,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     /** How many messages wait or are with the listener. */
     int load() {
-        return outflow.load();
+        return loop.load();
     }
 
     /** Who keeps the messages beyond the process; null if nobody does. */
@@ -177,29 +176,23 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      * @param insist whether to drop one as the policy has it where there is no room
      */
     OfferResult offer(UnifiedMessage message, boolean insist) {
-        BufferBypass past = outflow.bypass();
-        if (past != null) {
-            if (outflow.ended) {
-                return OfferResult.ENDED;
-            }
-            if (past.pass(message)) {
-                return OfferResult.TAKEN;
-            }
+        if (loop.addToBypass(message)) {
+            return OfferResult.TAKEN;
         }
         boolean start = false;
         boolean tell = false;
         synchronized (lock) {
-            if (outflow.ended) {
+            if (loop.ended) {
                 return OfferResult.ENDED;
             }
-            boolean away = outflow.isAway();
+            boolean away = loop.isAway();
             StorageOutcomes keeping = pending.isGuaranteed(message) ? hub.keeping() : null;
             PersistentMessages.Write saving = keeping == null ? null : keeping.take(this);
             if (keeping != null && saving != null) {
                 tell = addGuaranteed(message, saving, keeping);
             } else if (keeping != null && keeping.isRefusedBy(this)) {
                 return OfferResult.TAKEN;
-            } else if (outflow.bypasses(message, courier, hub.sequencer)) {
+            } else if (loop.openBypass(message)) {
                 start = true;
             } else if (pending.hasRoom(message, away)) {
                 tell = coalesced(pending.add(message));
@@ -211,7 +204,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             } else {
                 tell = SlowConsumerRule.onFull(pending, message, terms.onSlow(), away, drops());
             }
-            start = start || outflow.starts();
+            start = start || loop.starts();
         }
         settle(start, tell);
         return OfferResult.TAKEN;
@@ -254,10 +247,10 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         boolean start;
         boolean tell = false;
         synchronized (lock) {
-            if (!outflow.isMine()) {
-                lock.await(hub.settings.blockTime(), () -> outflow.ended || hasRoom(message));
+            if (!loop.isMine()) {
+                lock.await(hub.settings.blockTime(), () -> loop.ended || hasRoom(message));
             }
-            if (outflow.ended) {
+            if (loop.ended) {
                 return;
             }
             if (hasRoom(message)) {
@@ -267,20 +260,20 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                         SlowConsumerRule.onFull(
                                 pending, message, SlowConsumerPolicy.BLOCK, false, drops());
             }
-            start = outflow.starts();
+            start = loop.starts();
         }
         settle(start, tell);
     }
 
     private boolean hasRoom(UnifiedMessage message) {
-        return pending.hasRoom(message, outflow.isAway());
+        return pending.hasRoom(message, loop.isAway());
     }
 
     /** Begins with messages that were kept before the node stopped. */
     void restore(List<UnifiedMessage> kept) {
         synchronized (lock) {
             pending.restore(kept);
-            outflow.open();
+            loop.open();
         }
     }
 
@@ -288,8 +281,8 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     void inherit(List<UnifiedMessage> left, SubscriptionTerms wanted) {
         boolean start;
         synchronized (lock) {
-            pending.inherit(left, wanted, !outflow.isOpening());
-            start = outflow.starts();
+            pending.inherit(left, wanted, !loop.isOpening());
+            start = loop.starts();
         }
         settle(start, false);
     }
@@ -330,8 +323,8 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     void request(ListenerAdapter by, int messages) {
         boolean start;
         synchronized (lock) {
-            outflow.allow(outflow.outlet == by ? messages : 0);
-            start = outflow.starts();
+            loop.allow(loop.outlet == by ? messages : 0);
+            start = loop.starts();
         }
         settle(start, false);
     }
@@ -340,7 +333,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     void wake() {
         boolean start;
         synchronized (lock) {
-            start = outflow.starts();
+            start = loop.starts();
         }
         settle(start, false);
     }
@@ -348,7 +341,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     /* What must happen outside the lock. */
     private void settle(boolean start, boolean tell) {
         if (start) {
-            hub.sequencer.defer(courier.starter);
+            hub.sequencer.defer(loop.starter);
         }
         if (tell) {
             hub.sequencer.defer(drops());
@@ -375,8 +368,8 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         synchronized (lock) {
             pending.join(kept, terms);
             replayed = pending.replayed();
-            outflow.open();
-            start = outflow.starts();
+            loop.open();
+            start = loop.starts();
         }
         settle(start, false);
         return replayed;
@@ -389,7 +382,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         synchronized (lock) {
             switchTo(other, to, true, false);
             replayed = pending.replayed();
-            start = outflow.starts();
+            start = loop.starts();
         }
         settle(start, false);
         return replayed;
@@ -413,7 +406,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         id = to.id();
         terms = other;
         tooSlow = null;
-        outflow.turnTo(to, other.credit(), waits);
+        loop.turnTo(to, other.credit(), waits);
     }
 
     /**
@@ -441,7 +434,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             if (!isFor(from)) {
                 return false;
             }
-            outflow.leave(forAnother);
+            loop.leave(forAnother);
             if (waits) {
                 awaitQuiet();
             }
@@ -456,10 +449,10 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      */
     boolean stop(ListenerAdapter from) {
         synchronized (lock) {
-            if (outflow.outlet != from) {
+            if (loop.outlet != from) {
                 return false;
             }
-            outflow.ended = true;
+            loop.ended = true;
             lock.wake();
             return true;
         }
@@ -472,15 +465,15 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      */
     List<UnifiedMessage> end() {
         synchronized (lock) {
-            outflow.ended = true;
+            loop.ended = true;
             lock.wake();
             awaitQuiet();
-            return outflow.drain();
+            return loop.drain();
         }
     }
 
     private void awaitQuiet() {
-        if (!outflow.awaitQuiet(hub.settings.quietTime())) {
+        if (!loop.awaitQuiet(hub.settings.quietTime())) {
             LOG.log(
                     Logger.Level.WARNING,
                     "the listener of subscription ''{0}'' is still at work {1} after its end",
@@ -494,9 +487,17 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         successor = next;
     }
 
-    /** Who gets what still waits; null if nobody was named. */
-    @Nullable Consumer<List<UnifiedMessage>> successor() {
-        return successor;
+    /** Passes undelivered messages of an ended subscription to its successor, or else its group. */
+    void handOver(List<UnifiedMessage> left) {
+        if (left.isEmpty()) {
+            return;
+        }
+        Consumer<List<UnifiedMessage>> next = successor;
+        if (next != null) {
+            next.accept(left);
+        } else {
+            terms.group().ifPresent(group -> hub.groups.handOver(group, left));
+        }
     }
 
     /** Ends the subscription because it is too slow. */
@@ -506,11 +507,11 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             return;
         }
         synchronized (lock) {
-            if (outflow.ended || tooSlow != null) {
+            if (loop.ended || tooSlow != null) {
                 return;
             }
             // What is kept for good outlives a slow listener.
-            outflow.ended = !pending.isPersistent();
+            loop.ended = !pending.isPersistent();
             tooSlow = Disconnection.failure(hub, lost);
             lock.wake();
         }

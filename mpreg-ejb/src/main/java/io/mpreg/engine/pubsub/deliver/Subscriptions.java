@@ -7,7 +7,6 @@ import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -194,7 +193,7 @@ public final class Subscriptions {
             terms.patterns().patterns().forEach(p -> hub.router.remove(p, subscriber));
         }
         List<UnifiedMessage> left = subscriber.end();
-        handOver(hub, subscriber, left);
+        subscriber.handOver(left);
         ListenerAdapter to = subscriber.listener();
         if (to != null) {
             to.end(subscriber.tooSlow());
@@ -204,20 +203,6 @@ public final class Subscriptions {
             hub.events.notices.deleted(subscriber.id(), terms, subscriber.owner().user());
         }
         return first;
-    }
-
-    /** Gives what a subscription left to its heir, or else to its group. */
-    static void handOver(ExchangeContext hub, Subscriber subscriber, List<UnifiedMessage> left) {
-        if (left.isEmpty()) {
-            return;
-        }
-        Consumer<List<UnifiedMessage>> heir = subscriber.successor();
-        Optional<String> group = subscriber.terms().group();
-        if (heir != null) {
-            heir.accept(left);
-        } else if (group.isPresent()) {
-            hub.groups.handOver(group.get(), left);
-        }
     }
 
     /** All that there are. */

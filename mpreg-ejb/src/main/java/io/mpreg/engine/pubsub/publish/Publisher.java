@@ -111,6 +111,7 @@ public final class Publisher {
     }
 
     private TopicName admitted(ClientContext context, Publication publication) {
+        hub.checkOpen();
         TopicName topic = topics.of(publication.topic());
         context.gate().admitPublish(context.caller(), topic);
         context.gate().admitHeaders(context.caller(), publication.headers());
@@ -237,17 +238,6 @@ public final class Publisher {
         if (life.isPresent() && !life.get().isZero() && Deadlines.millis(life.get()) < 1) {
             throw MpregRequestException.field(
                     "ttlMs", "it must be at least 1 ms, or 0 for no end, was " + life.get());
-        }
-    }
-
-    /** Keeps a message and brings it to everyone it reaches here, without waiting for anybody. */
-    public int distribute(UnifiedMessage message) {
-        long now = hub.platform.clock().millis();
-        hub.sequencer.lock();
-        try {
-            return sequence(message, now, false, false);
-        } finally {
-            hub.sequencer.unlock();
         }
     }
 
