@@ -69,114 +69,91 @@ public record RoutePolicy(
     }
 
     public RoutePolicy kinds(RouteKind first, RouteKind... more) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                EnumSet.of(first, more),
-                priorities,
-                preferLocal,
-                maxHops,
-                maxLatency,
-                maxCost,
-                minReliability,
-                order);
+        Draft draft = new Draft(this);
+        draft.kinds = EnumSet.of(first, more);
+        return draft.build();
     }
 
     public RoutePolicy priorities(Priority first, Priority... more) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                EnumSet.of(first, more),
-                preferLocal,
-                maxHops,
-                maxLatency,
-                maxCost,
-                minReliability,
-                order);
+        Draft draft = new Draft(this);
+        draft.priorities = EnumSet.of(first, more);
+        return draft.build();
     }
 
     public RoutePolicy preferLocal(boolean local) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                priorities,
-                local,
-                maxHops,
-                maxLatency,
-                maxCost,
-                minReliability,
-                order);
+        Draft draft = new Draft(this);
+        draft.preferLocal = local;
+        return draft.build();
     }
 
     public RoutePolicy maxHops(int clusters) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                priorities,
-                preferLocal,
-                OptionalInt.of(clusters),
-                maxLatency,
-                maxCost,
-                minReliability,
-                order);
+        Draft draft = new Draft(this);
+        draft.maxHops = OptionalInt.of(clusters);
+        return draft.build();
     }
 
     public RoutePolicy maxLatency(Duration longest) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                priorities,
-                preferLocal,
-                maxHops,
-                Optional.of(longest),
-                maxCost,
-                minReliability,
-                order);
+        Draft draft = new Draft(this);
+        draft.maxLatency = Optional.of(longest);
+        return draft.build();
     }
 
     public RoutePolicy maxCost(double most) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                priorities,
-                preferLocal,
-                maxHops,
-                maxLatency,
-                OptionalDouble.of(most),
-                minReliability,
-                order);
+        Draft draft = new Draft(this);
+        draft.maxCost = OptionalDouble.of(most);
+        return draft.build();
     }
 
     public RoutePolicy minReliability(double least) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                priorities,
-                preferLocal,
-                maxHops,
-                maxLatency,
-                maxCost,
-                OptionalDouble.of(least),
-                order);
+        Draft draft = new Draft(this);
+        draft.minReliability = OptionalDouble.of(least);
+        return draft.build();
     }
 
     public RoutePolicy order(int place) {
-        return new RoutePolicy(
-                name,
-                pattern,
-                kinds,
-                priorities,
-                preferLocal,
-                maxHops,
-                maxLatency,
-                maxCost,
-                minReliability,
-                place);
+        Draft draft = new Draft(this);
+        draft.order = place;
+        return draft.build();
+    }
+
+    /** A mutable copy, so that each method names only the components that it changes. */
+    private static final class Draft {
+        String name;
+        String pattern;
+        Set<RouteKind> kinds;
+        Set<Priority> priorities;
+        boolean preferLocal;
+        OptionalInt maxHops;
+        Optional<Duration> maxLatency;
+        OptionalDouble maxCost;
+        OptionalDouble minReliability;
+        int order;
+
+        Draft(RoutePolicy from) {
+            name = from.name;
+            pattern = from.pattern;
+            kinds = from.kinds;
+            priorities = from.priorities;
+            preferLocal = from.preferLocal;
+            maxHops = from.maxHops;
+            maxLatency = from.maxLatency;
+            maxCost = from.maxCost;
+            minReliability = from.minReliability;
+            order = from.order;
+        }
+
+        RoutePolicy build() {
+            return new RoutePolicy(
+                    name,
+                    pattern,
+                    kinds,
+                    priorities,
+                    preferLocal,
+                    maxHops,
+                    maxLatency,
+                    maxCost,
+                    minReliability,
+                    order);
+        }
     }
 }

@@ -77,153 +77,111 @@ public record SubscriptionSpec(
     }
 
     public SubscriptionSpec id(String value) {
-        return new SubscriptionSpec(
-                Optional.of(value),
-                patterns,
-                group,
-                choice,
-                filter,
-                backlog,
-                since,
-                durable,
-                persistent,
-                credit,
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.id = Optional.of(value);
+        return draft.build();
     }
 
     public SubscriptionSpec group(String name, GroupChoice member) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                Optional.of(name),
-                member,
-                filter,
-                backlog,
-                since,
-                durable,
-                persistent,
-                credit,
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.group = Optional.of(name);
+        draft.choice = member;
+        return draft.build();
     }
 
     public SubscriptionSpec filter(Map<String, String> headers) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                headers,
-                backlog,
-                since,
-                durable,
-                persistent,
-                credit,
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.filter = headers;
+        return draft.build();
     }
 
     public SubscriptionSpec backlog(Duration back) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                filter,
-                back,
-                since,
-                durable,
-                persistent,
-                credit,
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.backlog = back;
+        return draft.build();
     }
 
     public SubscriptionSpec since(Ulid messageId) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                filter,
-                backlog,
-                Optional.of(messageId),
-                durable,
-                persistent,
-                credit,
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.since = Optional.of(messageId);
+        return draft.build();
     }
 
     public SubscriptionSpec durable(String name) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                filter,
-                backlog,
-                since,
-                Optional.of(name),
-                persistent,
-                credit,
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.durable = Optional.of(name);
+        return draft.build();
     }
 
     /** Under the durable name messages are kept on disk, so that they survive a restart. */
     public SubscriptionSpec persistent(boolean onDisk) {
-        return new SubscriptionSpec(
-                id, patterns, group, choice, filter, backlog, since, durable, onDisk, credit,
-                onSlow, keyHeader);
+        Draft draft = new Draft(this);
+        draft.persistent = onDisk;
+        return draft.build();
     }
 
     public SubscriptionSpec credit(int messages) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                filter,
-                backlog,
-                since,
-                durable,
-                persistent,
-                OptionalInt.of(messages),
-                onSlow,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.credit = OptionalInt.of(messages);
+        return draft.build();
     }
 
     public SubscriptionSpec onSlow(SlowConsumerPolicy policy) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                filter,
-                backlog,
-                since,
-                durable,
-                persistent,
-                credit,
-                policy,
-                keyHeader);
+        Draft draft = new Draft(this);
+        draft.onSlow = policy;
+        return draft.build();
     }
 
     public SubscriptionSpec keyHeader(String name) {
-        return new SubscriptionSpec(
-                id,
-                patterns,
-                group,
-                choice,
-                filter,
-                backlog,
-                since,
-                durable,
-                persistent,
-                credit,
-                onSlow,
-                Optional.of(name));
+        Draft draft = new Draft(this);
+        draft.keyHeader = Optional.of(name);
+        return draft.build();
+    }
+
+    /** A mutable copy, so that each method names only the components that it changes. */
+    private static final class Draft {
+        Optional<String> id;
+        List<String> patterns;
+        Optional<String> group;
+        GroupChoice choice;
+        Map<String, String> filter;
+        Duration backlog;
+        Optional<Ulid> since;
+        Optional<String> durable;
+        boolean persistent;
+        OptionalInt credit;
+        SlowConsumerPolicy onSlow;
+        Optional<String> keyHeader;
+
+        Draft(SubscriptionSpec from) {
+            id = from.id;
+            patterns = from.patterns;
+            group = from.group;
+            choice = from.choice;
+            filter = from.filter;
+            backlog = from.backlog;
+            since = from.since;
+            durable = from.durable;
+            persistent = from.persistent;
+            credit = from.credit;
+            onSlow = from.onSlow;
+            keyHeader = from.keyHeader;
+        }
+
+        SubscriptionSpec build() {
+            return new SubscriptionSpec(
+                    id,
+                    patterns,
+                    group,
+                    choice,
+                    filter,
+                    backlog,
+                    since,
+                    durable,
+                    persistent,
+                    credit,
+                    onSlow,
+                    keyHeader);
+        }
     }
 }

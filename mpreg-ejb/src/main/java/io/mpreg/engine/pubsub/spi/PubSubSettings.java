@@ -117,102 +117,41 @@ public record PubSubSettings(
 
     /** The same with another number of subscriptions. */
     public PubSubSettings subscriptions(int most) {
-        return new PubSubSettings(
-                most,
-                maxPatterns,
-                buffer,
-                bufferBytes,
-                blockTime,
-                backlogTime,
-                backlogMessages,
-                backlogBytes,
-                durableMessages,
-                durableBytes,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow);
+        Draft draft = new Draft(this);
+        draft.maxSubscriptions = most;
+        return draft.build();
     }
 
     /** The same with another number of messages waiting for one subscriber. */
     public PubSubSettings buffer(int messages) {
-        return new PubSubSettings(
-                maxSubscriptions,
-                maxPatterns,
-                messages,
-                bufferBytes,
-                blockTime,
-                backlogTime,
-                backlogMessages,
-                backlogBytes,
-                durableMessages,
-                durableBytes,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow);
+        Draft draft = new Draft(this);
+        draft.buffer = messages;
+        return draft.build();
     }
 
     /** The same with other limits in bytes: for what waits for one, and for a durable name. */
     public PubSubSettings bytes(long waiting, long durable) {
-        return new PubSubSettings(
-                maxSubscriptions,
-                maxPatterns,
-                buffer,
-                waiting,
-                blockTime,
-                backlogTime,
-                backlogMessages,
-                backlogBytes,
-                durableMessages,
-                durable,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow);
+        Draft draft = new Draft(this);
+        draft.bufferBytes = waiting;
+        draft.durableBytes = durable;
+        return draft.build();
     }
 
     /** The same with other limits for a durable name while nobody listens. */
     public PubSubSettings durable(int messages, Duration time) {
-        return new PubSubSettings(
-                maxSubscriptions,
-                maxPatterns,
-                buffer,
-                bufferBytes,
-                blockTime,
-                backlogTime,
-                backlogMessages,
-                backlogBytes,
-                messages,
-                durableBytes,
-                time,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow);
+        Draft draft = new Draft(this);
+        draft.durableMessages = messages;
+        draft.durableTime = time;
+        return draft.build();
     }
 
     /** The same with another backlog. */
     public PubSubSettings backlog(Duration time, int messages, long bytes) {
-        return new PubSubSettings(
-                maxSubscriptions,
-                maxPatterns,
-                buffer,
-                bufferBytes,
-                blockTime,
-                time,
-                messages,
-                bytes,
-                durableMessages,
-                durableBytes,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow);
+        Draft draft = new Draft(this);
+        draft.backlogTime = time;
+        draft.backlogMessages = messages;
+        draft.backlogBytes = bytes;
+        return draft.build();
     }
 
     private static void atLeast(String name, long value, long least) {
@@ -226,6 +165,62 @@ public record PubSubSettings(
         Objects.requireNonNull(value, name);
         if (value.isNegative()) {
             throw new IllegalArgumentException(name + " must not be negative, was " + value);
+        }
+    }
+
+    /** A mutable copy, so that each method names only the components that it changes. */
+    private static final class Draft {
+        int maxSubscriptions;
+        int maxPatterns;
+        int buffer;
+        long bufferBytes;
+        Duration blockTime;
+        Duration backlogTime;
+        int backlogMessages;
+        long backlogBytes;
+        int durableMessages;
+        long durableBytes;
+        Duration durableTime;
+        Durability durability;
+        int dropLedger;
+        Duration quietTime;
+        Duration dedupeWindow;
+
+        Draft(PubSubSettings from) {
+            maxSubscriptions = from.maxSubscriptions;
+            maxPatterns = from.maxPatterns;
+            buffer = from.buffer;
+            bufferBytes = from.bufferBytes;
+            blockTime = from.blockTime;
+            backlogTime = from.backlogTime;
+            backlogMessages = from.backlogMessages;
+            backlogBytes = from.backlogBytes;
+            durableMessages = from.durableMessages;
+            durableBytes = from.durableBytes;
+            durableTime = from.durableTime;
+            durability = from.durability;
+            dropLedger = from.dropLedger;
+            quietTime = from.quietTime;
+            dedupeWindow = from.dedupeWindow;
+        }
+
+        PubSubSettings build() {
+            return new PubSubSettings(
+                    maxSubscriptions,
+                    maxPatterns,
+                    buffer,
+                    bufferBytes,
+                    blockTime,
+                    backlogTime,
+                    backlogMessages,
+                    backlogBytes,
+                    durableMessages,
+                    durableBytes,
+                    durableTime,
+                    durability,
+                    dropLedger,
+                    quietTime,
+                    dedupeWindow);
         }
     }
 }
