@@ -1,7 +1,6 @@
 package io.mpreg.engine.route;
 
 import java.util.EnumSet;
-import java.util.Set;
 
 /** What kind of message it is; that decides which kinds of parties it can reach. */
 public enum MessageKind {
@@ -38,10 +37,5 @@ public enum MessageKind {
     /** Whether messages of this kind can reach parties of that kind. */
     public boolean reaches(InterestKind kind) {
         return reaches.contains(kind);
-    }
-
-    /** The kinds of parties that messages of this kind can reach. */
-    public Set<InterestKind> reach() {
-        return EnumSet.copyOf(reaches);
     }
 }

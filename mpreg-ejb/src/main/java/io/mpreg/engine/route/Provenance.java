@@ -1,7 +1,6 @@
 package io.mpreg.engine.route;
 
 import io.mpreg.api.MpregSystem;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,17 +19,5 @@ public record Provenance(MpregSystem system, String cluster, List<String> path) 
     /** A message made here. */
     public static Provenance local(MpregSystem system, String cluster) {
         return new Provenance(system, cluster, List.of());
-    }
-
-    /** How many clusters it has passed. */
-    public int hops() {
-        return path.size();
-    }
-
-    /** The same with one more cluster passed. */
-    public Provenance withHop(String cluster) {
-        List<String> longer = new ArrayList<>(path);
-        longer.add(cluster);
-        return new Provenance(system, this.cluster, longer);
     }
 }

@@ -30,11 +30,6 @@ public record Reach(
         federationPath = List.copyOf(federationPath);
     }
 
-    /** Another node of this cluster, one step away. */
-    public static Reach node(String node, double latencyMs) {
-        return new Reach(node, "", List.of(node), List.of(), latencyMs, latencyMs, 1);
-    }
-
     public boolean isLocal() {
         return node.isEmpty() && cluster.isEmpty();
     }

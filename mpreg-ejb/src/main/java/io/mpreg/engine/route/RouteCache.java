@@ -2,12 +2,14 @@ package io.mpreg.engine.route;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.mpreg.api.Priority;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.topic.TopicChanges;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,7 @@ final class RouteCache {
     /** For every so many targets more a route counts as one more, so that memory is bounded. */
     private static final int TARGETS = 64;
 
-    private final Cache<RouteKey, CachedRoute> routes;
+    private final Cache<Key, CachedRoute> routes;
     private final TopicChanges changes = new TopicChanges();
     private final LatencyEstimates estimates;
     private final Clock clock;
@@ -50,7 +52,7 @@ final class RouteCache {
                 Caffeine.newBuilder()
                         .maximumWeight(settings.cacheRoutes())
                         .weigher(
-                                (RouteKey key, CachedRoute kept) ->
+                                (Key key, CachedRoute kept) ->
                                         1 + kept.result.targets().size() / TARGETS)
                         .expireAfterWrite(settings.cacheTtl())
                         .ticker(clock::nanos)
@@ -91,7 +93,7 @@ final class RouteCache {
         recent.remember(message, kept);
     }
 
-    @Nullable CachedRoute find(RouteKey key, TopicName topic) {
+    @Nullable CachedRoute find(Key key, TopicName topic) {
         CachedRoute kept = routes.getIfPresent(key);
         if (kept == null) {
             return null;
@@ -103,7 +105,7 @@ final class RouteCache {
         return kept;
     }
 
-    void put(RouteKey key, CachedRoute kept) {
+    void put(Key key, CachedRoute kept) {
         routes.put(key, kept);
     }
 
@@ -129,5 +131,88 @@ final class RouteCache {
             }
         }
         return true;
+    }
+
+    /** What a kept route is found by. */
+    static final class Key {
+
+        private static final int PRIORITIES = Priority.values().length;
+
+        private final TopicName topic;
+        private final int rest;
+
+        Key(TopicName topic, MessageKind kind, Priority priority) {
+            this.topic = topic;
+            this.rest = kind.ordinal() * PRIORITIES + priority.ordinal();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key that && rest == that.rest && topic.equals(that.topic);
+        }
+
+        @Override
+        public int hashCode() {
+            return topic.hashCode() * 31 + rest;
+        }
+    }
+
+    /**
+     * The kept routes of the topics that messages went to last, found without asking the clock: a
+     * message brings the time with it. All are let go when a pattern changes, so that nobody is
+     * held who has left.
+     *
+     * <p><b>Threads.</b> Safe for use by any number of threads. Two topics may fall on one place;
+     * then they take turns.
+     */
+    private static final class RecentRoutes {
+
+        private static final int SLOTS = 1 << 8;
+
+        private record Recent(TopicName topic, MessageKind kind, CachedRoute kept) {}
+
+        private final long lifeMillis;
+        private volatile @Nullable AtomicReferenceArray<@Nullable Recent> slots;
+
+        RecentRoutes(long lifeMillis) {
+            this.lifeMillis = lifeMillis;
+        }
+
+        /** The route of an earlier message of the same topic and kind; it may hold no longer. */
+        @Nullable CachedRoute find(UnifiedMessage message) {
+            AtomicReferenceArray<@Nullable Recent> all = slots;
+            if (all == null) {
+                return null;
+            }
+            Recent recent = all.getAcquire(slot(message));
+            if (recent == null
+                    || recent.topic != message.topic()
+                    || recent.kind != message.kind()) {
+                return null;
+            }
+            long age = message.timestamp() - recent.kept.basis().millis();
+            return age >= 0 && age < lifeMillis ? recent.kept : null;
+        }
+
+        /** Keeps the route of a message. */
+        void remember(UnifiedMessage message, CachedRoute kept) {
+            AtomicReferenceArray<@Nullable Recent> all = slots;
+            if (all == null) {
+                all = new AtomicReferenceArray<>(SLOTS);
+                slots = all;
+            }
+            all.setRelease(slot(message), new Recent(message.topic(), message.kind(), kept));
+        }
+
+        void forget() {
+            if (slots != null) {
+                slots = null;
+            }
+        }
+
+        private static int slot(UnifiedMessage message) {
+            int hash = message.topic().hashCode() * 31 + message.kind().ordinal();
+            return (hash ^ hash >>> 16) & SLOTS - 1;
+        }
     }
 }

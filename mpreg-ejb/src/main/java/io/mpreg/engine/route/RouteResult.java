@@ -32,11 +32,6 @@ public record RouteResult(
         federationPath = List.copyOf(federationPath);
     }
 
-    /** How many steps between nodes the way has. */
-    public int hops() {
-        return Math.max(0, path.size() - 1);
-    }
-
     /** Whether the message has to leave the cluster. */
     public boolean federationRequired() {
         return !federationPath.isEmpty();

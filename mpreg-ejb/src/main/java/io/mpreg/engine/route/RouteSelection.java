@@ -1,13 +1,17 @@
 package io.mpreg.engine.route;
 
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Priority;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out who receives a message: everyone whose pattern matches, without those for whom there is
@@ -15,22 +19,22 @@ import java.util.function.Consumer;
  *
  * <p><b>Threads.</b> One at a time; for one question.
  */
-final class RouteSelection implements Consumer<RouteEntry> {
+final class RouteSelection implements Consumer<RouteSelection.Entry> {
 
     /** Someone who was left out. */
-    record Excluded(RouteEntry match, String reason) {}
+    record Excluded(Entry match, String reason) {}
 
     private static final int MAX_LINEAR_SEARCH = 16;
 
     private final NodeInfo node;
     private final RouterSettings settings;
     private final LatencyEstimates estimates;
-    private final RouteQuery question;
+    private final Query question;
     private final RoutingPolicy policy;
     private final List<Excluded> excluded = new ArrayList<>(0);
     private final List<AccessRule> rules = new ArrayList<>(0);
     private final List<Interest> disabled = new ArrayList<>(0);
-    private List<RouteEntry> chosen = new ArrayList<>(4);
+    private List<Entry> chosen = new ArrayList<>(4);
     private Map<Interest, Integer> positions = Map.of();
     private boolean anyRemote;
     private double latencyMs;
@@ -42,7 +46,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
             NodeInfo node,
             RouterSettings settings,
             LatencyEstimates estimates,
-            RouteQuery question,
+            Query question,
             RoutingPolicy policy) {
         this.node = node;
         this.settings = settings;
@@ -53,7 +57,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
 
     /** Someone whose pattern matches. */
     @Override
-    public void accept(RouteEntry filed) {
+    public void accept(Entry filed) {
         Interest interest = filed.interest();
         if (interest instanceof AccessRule rule) {
             rules.add(rule);
@@ -68,7 +72,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
     }
 
     /** Why a pattern does not lead anywhere, whatever else may be; empty if it does. */
-    private String mismatch(RouteEntry filed) {
+    private String mismatch(Entry filed) {
         InterestKind kind = filed.interest().kind();
         if (!question.kind().reaches(kind)) {
             if (question.kind() == MessageKind.PUBSUB && kind == InterestKind.QUEUE_BINDING) {
@@ -96,7 +100,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
     }
 
     /** Everyone once, with the first of the matching patterns in their order. */
-    private boolean addOnce(RouteEntry filed) {
+    private boolean addOnce(Entry filed) {
         Integer at = positionOf(filed.interest());
         if (at == null) {
             chosen.add(filed);
@@ -111,7 +115,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
         return false;
     }
 
-    private Integer positionOf(Interest interest) {
+    private @Nullable Integer positionOf(Interest interest) {
         if (chosen.size() > MAX_LINEAR_SEARCH) {
             return positions.get(interest);
         }
@@ -146,7 +150,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
         if (policy.preferLocal() && anyRemote) {
             preferLocal();
         }
-        for (RouteEntry filed : chosen) {
+        for (Entry filed : chosen) {
             Reach reach = filed.interest().reach();
             double way = latency(filed);
             if (way > latencyMs || farthest.isLocal() && !reach.isLocal()) {
@@ -163,7 +167,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
                 && policy.maxCost() == Double.POSITIVE_INFINITY;
     }
 
-    private List<RouteEntry> enabled() {
+    private List<Entry> enabled() {
         for (int i = 0; i < chosen.size(); i++) {
             if (chosen.get(i).interest().disabled().isPresent()) {
                 return without(this::exclusion);
@@ -172,9 +176,9 @@ final class RouteSelection implements Consumer<RouteEntry> {
         return chosen;
     }
 
-    private List<RouteEntry> without(java.util.function.Function<RouteEntry, String> reasons) {
-        List<RouteEntry> rest = new ArrayList<>(chosen.size());
-        for (RouteEntry filed : chosen) {
+    private List<Entry> without(Function<Entry, String> reasons) {
+        List<Entry> rest = new ArrayList<>(chosen.size());
+        for (Entry filed : chosen) {
             String reason = reasons.apply(filed);
             if (reason.isEmpty()) {
                 rest.add(filed);
@@ -186,7 +190,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
     }
 
     /** Why someone may not or shall not get it; empty if there is no reason. */
-    private String exclusion(RouteEntry filed) {
+    private String exclusion(Entry filed) {
         Interest interest = filed.interest();
         for (AccessRule rule : rules) {
             Optional<String> denied = rule.denies(question.topic(), interest);
@@ -202,7 +206,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
         return limit(filed, interest.reach());
     }
 
-    private String limit(RouteEntry filed, Reach reach) {
+    private String limit(Entry filed, Reach reach) {
         int hops = reach.federationHops();
         if (hops > 0 && question.passed().size() + hops > settings.maxHops()) {
             return "it would pass more than " + settings.maxHops() + " clusters";
@@ -265,7 +269,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
 
     private void preferLocal() {
         boolean[] here = new boolean[InterestKind.values().length];
-        for (RouteEntry filed : chosen) {
+        for (Entry filed : chosen) {
             here[filed.interest().kind().ordinal()] |= filed.interest().reach().isLocal();
         }
         chosen =
@@ -277,7 +281,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
                                         : "policy '" + policy.id() + "' prefers parties here");
     }
 
-    private double latency(RouteEntry filed) {
+    private double latency(Entry filed) {
         Interest interest = filed.interest();
         return estimates.millis(TrafficClass.of(interest.kind(), question.topic()))
                 + interest.reach().latencyMs();
@@ -285,7 +289,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
 
     // ---- the answer
 
-    List<RouteEntry> chosen() {
+    List<Entry> chosen() {
         return chosen;
     }
 
@@ -300,7 +304,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
 
     RouteResult result(long routeId) {
         List<Target> targets = new ArrayList<>(chosen.size());
-        for (RouteEntry filed : chosen) {
+        for (Entry filed : chosen) {
             targets.add(target(filed));
         }
         List<String> path = new ArrayList<>(1 + farthest.path().size());
@@ -318,7 +322,7 @@ final class RouteSelection implements Consumer<RouteEntry> {
                 fallback);
     }
 
-    private Target target(RouteEntry filed) {
+    private Target target(Entry filed) {
         Interest interest = filed.interest();
         Reach reach = interest.reach();
         return new Target(
@@ -327,5 +331,55 @@ final class RouteSelection implements Consumer<RouteEntry> {
                 reach.node().isEmpty() ? node.node() : reach.node(),
                 reach.cluster().isEmpty() ? node.cluster() : reach.cluster(),
                 TrafficClass.of(interest.kind(), question.topic()).weight());
+    }
+
+    /**
+     * A party under one of its patterns: what the table holds.
+     *
+     * @param pattern the pattern
+     * @param interest who
+     */
+    record Entry(TopicPattern pattern, Interest interest) {}
+
+    /**
+     * What a route is asked for.
+     *
+     * @param topic the topic
+     * @param kind what kind of message
+     * @param priority how urgent it is
+     * @param targetCluster the cluster that it is for, if it is not for all
+     * @param passed the clusters that it has passed
+     */
+    record Query(
+            TopicName topic,
+            MessageKind kind,
+            Priority priority,
+            Optional<String> targetCluster,
+            List<String> passed) {
+
+        static Query of(UnifiedMessage message) {
+            return new Query(
+                    message.topic(),
+                    message.kind(),
+                    message.priority(),
+                    message.targetCluster(),
+                    message.provenance().path());
+        }
+
+        static Query of(TopicName topic, MessageKind kind) {
+            return new Query(topic, kind, Priority.NORMAL, Optional.empty(), List.of());
+        }
+
+        /** The priority by which policies are chosen: the control plane goes before the others. */
+        Priority effectivePriority() {
+            return topic.isControl() && priority != Priority.CRITICAL
+                    ? Priority.values()[priority.ordinal() - 1]
+                    : priority;
+        }
+
+        /** Whether everyone who asks with this topic and kind gets the same answer. */
+        boolean isCacheable() {
+            return targetCluster.isEmpty() && passed.isEmpty();
+        }
     }
 }

@@ -1,13 +1,11 @@
 package io.mpreg.engine.route;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.Registration;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Knows everyone in all four systems who cares about a topic, and brings messages to them.
@@ -60,14 +58,6 @@ public interface Router {
     }
 
     /**
-     * The receivers of a message, the reasons, and who would not receive it; without a kind, those
-     * of any publication.
-     */
-    default Explanation explain(TopicName topic, Optional<MessageKind> kind) {
-        return explain(topic, kind, assumed(kind));
-    }
-
-    /**
      * The guarantee that a question without one is about: without a kind the one with most reach.
      */
     static Guarantee assumed(Optional<MessageKind> kind) {
@@ -80,31 +70,6 @@ public interface Router {
      * @param guarantee has no effect on messages of other kinds
      */
     Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee);
-
-    /**
-     * Registers a handler of its own for the topics of a pattern.
-     *
-     * @param id what it is called in explanations
-     * @param handler is called on the publisher's thread: it must not block, throw or run foreign
-     *     code
-     * @return closing it unregisters the handler
-     */
-    default Registration register(
-            String id, TopicPattern pattern, Consumer<? super UnifiedMessage> handler) {
-        TopicHandler filed = new TopicHandler(id, handler);
-        add(pattern, filed);
-        return new Registration() {
-            @Override
-            public String id() {
-                return id;
-            }
-
-            @Override
-            public void close() {
-                remove(pattern, filed);
-            }
-        };
-    }
 
     /**
      * Tells how long a message on a lane took to its receiver, in milliseconds. Estimates of routes

@@ -2,7 +2,6 @@ package io.mpreg.engine.route;
 
 import io.mpreg.api.Priority;
 import io.mpreg.engine.topic.TopicPattern;
-import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 
@@ -62,63 +61,6 @@ public record RoutingPolicy(
                 Double.POSITIVE_INFINITY,
                 Double.POSITIVE_INFINITY,
                 0);
-    }
-
-    /** The same for some kinds of messages only. */
-    public RoutingPolicy forKinds(MessageKind first, MessageKind... more) {
-        return new RoutingPolicy(
-                id,
-                pattern,
-                EnumSet.of(first, more),
-                priorities,
-                preferLocal,
-                maxFederationHops,
-                maxLatencyMs,
-                maxCost,
-                minReliability);
-    }
-
-    /** The same for some priorities only. */
-    public RoutingPolicy forPriorities(Priority first, Priority... more) {
-        return new RoutingPolicy(
-                id,
-                pattern,
-                kinds,
-                EnumSet.of(first, more),
-                preferLocal,
-                maxFederationHops,
-                maxLatencyMs,
-                maxCost,
-                minReliability);
-    }
-
-    /** The same that leaves out parties elsewhere where this node has one. */
-    public RoutingPolicy preferringLocal() {
-        return new RoutingPolicy(
-                id,
-                pattern,
-                kinds,
-                priorities,
-                true,
-                maxFederationHops,
-                maxLatencyMs,
-                maxCost,
-                minReliability);
-    }
-
-    /** The same with limits. */
-    public RoutingPolicy within(
-            int federationHops, double latencyMs, double cost, double reliability) {
-        return new RoutingPolicy(
-                id,
-                pattern,
-                kinds,
-                priorities,
-                preferLocal,
-                federationHops,
-                latencyMs,
-                cost,
-                reliability);
     }
 
     boolean fits(MessageKind kind, Priority priority) {

@@ -137,11 +137,6 @@ public final class UnifiedMessage {
         return given != null ? given : id.toString();
     }
 
-    /** The same message with one more cluster passed. */
-    public UnifiedMessage withHop(String cluster) {
-        return with(payload, headers, provenance.withHop(cluster));
-    }
-
     /** The same message with another payload. */
     public UnifiedMessage withPayload(Payload other) {
         return with(other, headers);
@@ -149,12 +144,18 @@ public final class UnifiedMessage {
 
     /** The same message with another payload and other headers. */
     UnifiedMessage with(Payload body, Headers beside) {
-        return with(body, beside, provenance);
-    }
 
-    private UnifiedMessage with(Payload body, Headers beside, Provenance from) {
         return new UnifiedMessage(
-                id, topic, kind, guarantee, priority, body, beside, from, timestamp, deadline);
+                id,
+                topic,
+                kind,
+                guarantee,
+                priority,
+                body,
+                beside,
+                provenance,
+                timestamp,
+                deadline);
     }
 
     /**

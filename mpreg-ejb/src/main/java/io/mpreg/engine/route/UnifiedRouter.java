@@ -4,6 +4,8 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Priority;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.route.RouteSelection.Entry;
+import io.mpreg.engine.route.RouteSelection.Query;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -29,7 +31,7 @@ public final class UnifiedRouter implements Router {
     private final NodeInfo node;
     private final RouterSettings settings;
     private final Clock clock;
-    private final TrieTable<RouteEntry> table = new TrieTable<>();
+    private final TrieTable<Entry> table = new TrieTable<>();
     private final LatencyEstimates estimates = new LatencyEstimates();
     private final RouteMeters meters = new RouteMeters();
     private final RouteCache cache;
@@ -54,7 +56,7 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public boolean add(TopicPattern pattern, Interest interest) {
-        boolean added = table.add(pattern, new RouteEntry(pattern, interest));
+        boolean added = table.add(pattern, new Entry(pattern, interest));
         if (added) {
             cache.changed(pattern);
         }
@@ -63,7 +65,7 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public boolean remove(TopicPattern pattern, Interest interest) {
-        boolean removed = table.remove(pattern, new RouteEntry(pattern, interest));
+        boolean removed = table.remove(pattern, new Entry(pattern, interest));
         if (removed) {
             cache.changed(pattern);
         }
@@ -77,11 +79,6 @@ public final class UnifiedRouter implements Router {
     public void letGo() {
         table.reclaim();
         cache.clear();
-    }
-
-    /** The policies in force, in their order. */
-    public List<RoutingPolicy> policies() {
-        return policies.list();
     }
 
     /**
@@ -119,7 +116,7 @@ public final class UnifiedRouter implements Router {
                 return recent.result();
             }
         }
-        return route(RouteQuery.of(message), message);
+        return route(Query.of(message), message);
     }
 
     /* Whether topic and kind say everything that routes depend on, but for the priority. */
@@ -130,18 +127,18 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public RouteResult route(TopicName topic, MessageKind kind) {
-        return route(RouteQuery.of(topic, kind), null);
+        return route(Query.of(topic, kind), null);
     }
 
-    private RouteResult route(RouteQuery question, @Nullable UnifiedMessage message) {
+    private RouteResult route(Query question, @Nullable UnifiedMessage message) {
         // Topics of the control plane are mostly seen once: keeping their routes helps nobody.
         if (!question.isCacheable() || question.kind() == MessageKind.CONTROL) {
             return compute(question, policies).result();
         }
         PolicyTable now = policies;
         TopicName topic = question.topic();
-        RouteKey key =
-                new RouteKey(
+        RouteCache.Key key =
+                new RouteCache.Key(
                         topic,
                         question.kind(),
                         now.byPriority() ? question.effectivePriority() : Priority.NORMAL);
@@ -168,7 +165,7 @@ public final class UnifiedRouter implements Router {
     private record Computed(
             RouteResult result, List<Interest> disabled, RouteMeters.Counters tally) {}
 
-    private Computed compute(RouteQuery question, PolicyTable by) {
+    private Computed compute(Query question, PolicyTable by) {
         long begun = clock.nanos();
         PolicyTable.Ranked policy =
                 by.first(question.topic(), question.kind(), question.effectivePriority());
@@ -180,7 +177,7 @@ public final class UnifiedRouter implements Router {
         return new Computed(result, List.copyOf(selection.disabled()), tally);
     }
 
-    private RouteSelection select(RouteQuery question, RoutingPolicy policy) {
+    private RouteSelection select(Query question, RoutingPolicy policy) {
         RouteSelection selection = new RouteSelection(node, settings, estimates, question, policy);
         table.values(question.topic(), selection);
         selection.decide();
@@ -226,7 +223,7 @@ public final class UnifiedRouter implements Router {
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {
-        RouteQuery question = RouteQuery.of(topic, kind);
+        Query question = Query.of(topic, kind);
         return select(question, policies.first(topic, kind, question.effectivePriority()).policy());
     }
 }

@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.engine.route.Routes;
 import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.engine.rpc.RpcProbe;
 import io.mpreg.engine.session.SessionNode;
@@ -85,7 +86,9 @@ class EventsInArgumentsTest {
     void explainNamesTheWaitingCommand() {
         CallNode node = new CallNode(new MemoryStore(), true);
         node.rpc.executeAsync(RpcRequest.of(Command.of("a", "mpreg.echo", Ref.event("orders.*"))));
-        assertThat(node.router.explain(TopicName.of("orders.x"), Optional.empty()).receivers())
+        assertThat(
+                        Routes.explain(node.router, TopicName.of("orders.x"), Optional.empty())
+                                .receivers())
                 .singleElement()
                 .asString()
                 .containsIgnoringCase("rpc")

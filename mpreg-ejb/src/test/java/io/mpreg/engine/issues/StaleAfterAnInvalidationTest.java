@@ -7,6 +7,7 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.CacheEvent;
 import io.mpreg.engine.cache.CacheFixture;
 import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.route.Routes;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -32,7 +33,8 @@ class StaleAfterAnInvalidationTest {
     private String read(PutOptions how, Runnable asItIsFound) {
         region.put("another", 1);
         Runnable[] once = {() -> region.put("k", "old", how.timeToLive(Duration.ofHours(1)))};
-        cache.router.register(
+        Routes.register(
+                cache.router,
                 "writer",
                 TopicPattern.of("mpreg.cache.events.r.miss"),
                 miss -> {

@@ -13,6 +13,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.engine.route.Routes;
 import io.mpreg.engine.rpc.SurvivingStore;
 import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
@@ -130,7 +131,7 @@ class TopicsThatCallTest {
     void explainNamesTheFunctionAndTheKeySwitchesItOff() {
         TopicName topic = TopicName.of("orders.eu.placed");
         node.rpc.register(TAXES, half);
-        assertThat(node.router.explain(topic, Optional.empty()).receivers())
+        assertThat(Routes.explain(node.router, topic, Optional.empty()).receivers())
                 .extracting(Explanation.Receiver::id)
                 .containsExactly("function taxes.compute");
         CallNode off = new CallNode(new MemoryStore(), false);
@@ -138,12 +139,12 @@ class TopicsThatCallTest {
         off.publish(order(2, Guarantee.FIRE_AND_FORGET));
         off.publish(order(2, Guarantee.AT_LEAST_ONCE));
         assertThat(calls).isEmpty();
-        Explanation told = off.router.explain(topic, Optional.empty());
+        Explanation told = Routes.explain(off.router, topic, Optional.empty());
         assertThat(told.receivers()).isEmpty();
         assertThat(told.excluded()).hasSize(1);
         assertThat(told.excluded().get(0).reason()).contains("mpreg.router.topic-rpc");
         registered.close();
-        assertThat(off.router.explain(topic, Optional.empty()).excluded()).isEmpty();
+        assertThat(Routes.explain(off.router, topic, Optional.empty()).excluded()).isEmpty();
     }
 
     @Test

@@ -16,7 +16,7 @@ class ReceiverProbeTest {
     };
 
     private static Interest interest(String id) {
-        return new TopicHandler(id, message -> {});
+        return new StubInterest(InterestKind.HANDLER, id, Reach.LOCAL);
     }
 
     @Test

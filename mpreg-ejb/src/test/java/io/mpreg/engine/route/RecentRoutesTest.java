@@ -61,7 +61,7 @@ class RecentRoutesTest {
                 int at = random.nextInt(PATTERNS.length);
                 TopicPattern pattern = TopicPattern.of(PATTERNS[at]);
                 if (filed[at] == null) {
-                    filed[at] = new TopicHandler("i" + step, m -> {});
+                    filed[at] = new StubInterest(InterestKind.HANDLER, "i" + step, Reach.LOCAL);
                     router.add(pattern, filed[at]);
                 } else {
                     router.remove(pattern, filed[at]);
@@ -83,7 +83,8 @@ class RecentRoutesTest {
 
     @Test
     void aRouteGoesWhenItsTimeIsOver() {
-        router.add(TopicPattern.of("a.b"), new TopicHandler("h", m -> {}));
+        router.add(
+                TopicPattern.of("a.b"), new StubInterest(InterestKind.HANDLER, "h", Reach.LOCAL));
         UnifiedMessage first = message(TOPICS[0], Headers.NONE, Priority.NORMAL);
         long route = router.route(first).routeId();
         for (int i = 0; i < 3; i++) {
@@ -96,7 +97,8 @@ class RecentRoutesTest {
 
     @Test
     void aMessageForAnotherClusterGoesItsOwnWay() {
-        router.add(TopicPattern.of("a.b"), new TopicHandler("h", m -> {}));
+        router.add(
+                TopicPattern.of("a.b"), new StubInterest(InterestKind.HANDLER, "h", Reach.LOCAL));
         UnifiedMessage plain = message(TOPICS[0], Headers.NONE, Priority.NORMAL);
         for (int i = 0; i < 3; i++) {
             assertThat(router.route(plain).fallback()).isEmpty();
@@ -107,7 +109,8 @@ class RecentRoutesTest {
 
     @Test
     void prioritiesCountOnceAPolicyAsksForThem() {
-        router.add(TopicPattern.of("a.b"), new TopicHandler("h", m -> {}));
+        router.add(
+                TopicPattern.of("a.b"), new StubInterest(InterestKind.HANDLER, "h", Reach.LOCAL));
         UnifiedMessage normal = message(TOPICS[0], Headers.NONE, Priority.NORMAL);
         UnifiedMessage bulk = message(TOPICS[0], Headers.NONE, Priority.BULK);
         for (int i = 0; i < 3; i++) {

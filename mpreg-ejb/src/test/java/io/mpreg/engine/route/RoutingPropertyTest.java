@@ -106,13 +106,13 @@ class RoutingPropertyTest {
             List<RoutingPolicy> some = new ArrayList<>();
             for (int i = random.nextInt(3); i > 0; i--) {
                 RoutingPolicy policy =
-                        RoutingPolicy.of("policy" + i, TopicPattern.of(text(true)))
-                                .within(
-                                        random.nextInt(2),
-                                        random.nextInt(40),
-                                        random.nextInt(6),
-                                        random.nextDouble());
-                some.add(random.nextBoolean() ? policy.preferringLocal() : policy);
+                        Routes.within(
+                                RoutingPolicy.of("policy" + i, TopicPattern.of(text(true))),
+                                random.nextInt(2),
+                                random.nextInt(40),
+                                random.nextInt(6),
+                                random.nextDouble());
+                some.add(random.nextBoolean() ? Routes.preferringLocal(policy) : policy);
             }
             return some;
         }
@@ -128,7 +128,7 @@ class RoutingPropertyTest {
             String found = describe(router.route(topic, kind));
             String again = describe(router.route(topic, kind));
             String explained =
-                    router.explain(topic, Optional.of(kind)).receivers().stream()
+                    Routes.explain(router, topic, Optional.of(kind)).receivers().stream()
                             .map(receiver -> receiver.id() + "<" + receiver.pattern())
                             .sorted()
                             .collect(Collectors.joining(" "));

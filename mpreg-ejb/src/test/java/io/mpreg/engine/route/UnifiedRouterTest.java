@@ -104,7 +104,8 @@ class UnifiedRouterTest {
     void dispatchHandsOverAndRegistrationsEnd() {
         StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         List<UnifiedMessage> handled = new ArrayList<>();
-        Registration registration = router.register("h", TopicPattern.of("orders.#"), handled::add);
+        Registration registration =
+                Routes.register(router, "h", TopicPattern.of("orders.#"), handled::add);
         UnifiedMessage message = message(ORDER, MessageKind.PUBSUB, Priority.NORMAL, Headers.NONE);
         router.dispatch(message);
         registration.close();
@@ -131,7 +132,7 @@ class UnifiedRouterTest {
         plain.add(TopicPattern.of("#"), StubInterest.here(InterestKind.PROVIDER, "p"));
         assertThat(plain.route(ORDER, MessageKind.DATA).targets()).isEmpty();
         assertThat(plain.route(ORDER, MessageKind.RPC).targets()).hasSize(1);
-        assertThat(plain.explain(ORDER, Optional.empty()).excluded())
+        assertThat(Routes.explain(plain, ORDER, Optional.empty()).excluded())
                 .extracting(Explanation.Exclusion::id)
                 .containsExactlyInAnyOrder("p", "q");
     }
@@ -206,10 +207,12 @@ class UnifiedRouterTest {
     void appliesTheFirstPolicyThatFits() {
         router.policies(
                 List.of(
-                        RoutingPolicy.of("rpc", TopicPattern.of("orders.#"))
-                                .forKinds(MessageKind.RPC),
-                        RoutingPolicy.of("urgent", TopicPattern.of("orders.#"))
-                                .forPriorities(Priority.CRITICAL),
+                        Routes.forKinds(
+                                RoutingPolicy.of("rpc", TopicPattern.of("orders.#")),
+                                MessageKind.RPC),
+                        Routes.forPriorities(
+                                RoutingPolicy.of("urgent", TopicPattern.of("orders.#")),
+                                Priority.CRITICAL),
                         RoutingPolicy.of("orders", TopicPattern.of("orders.#")),
                         RoutingPolicy.of("late", TopicPattern.of("#"))));
         assertThat(router.route(ORDER, MessageKind.RPC).policy()).isEqualTo("rpc");
@@ -236,8 +239,8 @@ class UnifiedRouterTest {
     void theControlPlaneGoesBeforeOthers() {
         router.policies(
                 List.of(
-                        RoutingPolicy.of("high", TopicPattern.of("#"))
-                                .forPriorities(Priority.HIGH)));
+                        Routes.forPriorities(
+                                RoutingPolicy.of("high", TopicPattern.of("#")), Priority.HIGH)));
         assertThat(router.route(TopicName.of("mpreg.x.y"), MessageKind.CONTROL).policy())
                 .isEqualTo("high");
         assertThat(router.route(ORDER, MessageKind.PUBSUB).policy()).isEqualTo("default");
@@ -256,12 +259,12 @@ class UnifiedRouterTest {
 
         RoutingPolicy any = RoutingPolicy.of("p", TopicPattern.of("orders.#"));
         double none = Double.POSITIVE_INFINITY;
-        assertThat(limited(any.within(0, none, none, 0))).containsExactly("here");
-        assertThat(limited(any.within(9, 100, none, 0))).containsExactly("here", "near");
-        assertThat(limited(any.within(9, none, 5, 0))).containsExactly("here", "near");
-        assertThat(limited(any.within(9, none, none, .8))).containsExactly("here", "near");
-        assertThat(limited(any.within(9, 4, none, 0))).isEmpty();
-        assertThat(limited(any.preferringLocal())).containsExactly("here");
+        assertThat(limited(Routes.within(any, 0, none, none, 0))).containsExactly("here");
+        assertThat(limited(Routes.within(any, 9, 100, none, 0))).containsExactly("here", "near");
+        assertThat(limited(Routes.within(any, 9, none, 5, 0))).containsExactly("here", "near");
+        assertThat(limited(Routes.within(any, 9, none, none, .8))).containsExactly("here", "near");
+        assertThat(limited(Routes.within(any, 9, 4, none, 0))).isEmpty();
+        assertThat(limited(Routes.preferringLocal(any))).containsExactly("here");
     }
 
     private List<String> limited(RoutingPolicy policy) {
@@ -329,10 +332,10 @@ class UnifiedRouterTest {
         add(new StubInterest(InterestKind.FEDERATION_RULE, "rule", cluster("b", 1, 1, 1)), "#");
         UnifiedMessage message = message(ORDER, MessageKind.PUBSUB, Priority.NORMAL, Headers.NONE);
         assertThat(router.route(message).targets()).hasSize(1);
-        assertThat(router.route(message.withHop("b")).targets()).isEmpty();
+        assertThat(router.route(Routes.withHop(message, "b")).targets()).isEmpty();
         UnifiedMessage tired = message;
         for (int i = 0; i < 10; i++) {
-            tired = tired.withHop("c" + i);
+            tired = Routes.withHop(tired, "c" + i);
         }
         assertThat(router.route(tired).targets()).isEmpty();
     }
@@ -363,8 +366,12 @@ class UnifiedRouterTest {
                 });
         router.policies(
                 List.of(
-                        RoutingPolicy.of("fast", TopicPattern.of("orders.#"))
-                                .within(3, 100, 100, 0)));
+                        Routes.within(
+                                RoutingPolicy.of("fast", TopicPattern.of("orders.#")),
+                                3,
+                                100,
+                                100,
+                                0)));
 
         Explanation all = router.explain(ORDER, Optional.empty(), Guarantee.FIRE_AND_FORGET);
         assertThat(all.policy()).isEqualTo("fast");
@@ -376,12 +383,12 @@ class UnifiedRouterTest {
                 .containsExactlyInAnyOrder("q", "p", "far", "spy");
         assertThat(reason(all, "q")).contains("guarantee");
         assertThat(reason(all, "p")).contains("by its name");
-        Explanation kept = router.explain(ORDER, Optional.empty());
+        Explanation kept = Routes.explain(router, ORDER, Optional.empty());
         assertThat(reason(kept, "q")).contains("paused");
         assertThat(reason(all, "far")).contains("policy 'fast'").contains("ms");
         assertThat(reason(all, "spy")).contains("no-spies").contains("sales");
 
-        Explanation rpc = router.explain(ORDER, Optional.of(MessageKind.RPC));
+        Explanation rpc = Routes.explain(router, ORDER, Optional.of(MessageKind.RPC));
         assertThat(rpc.receivers()).extracting(Explanation.Receiver::id).containsExactly("p");
         assertThat(reason(rpc, "s")).contains("RPC");
     }

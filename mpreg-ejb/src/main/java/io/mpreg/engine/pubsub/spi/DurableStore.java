@@ -18,11 +18,6 @@ public interface DurableStore extends AutoCloseable {
     /** Keeps nothing: a node with it refuses durable names that are to survive a restart. */
     DurableStore NONE = new NoStore();
 
-    /** Whether something is kept at all. */
-    default boolean keeps() {
-        return true;
-    }
-
     /** Presents what was kept when the node stopped; called once, before anything else. */
     void replay(Visitor found);
 

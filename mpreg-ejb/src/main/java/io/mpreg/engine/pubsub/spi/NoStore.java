@@ -9,11 +9,6 @@ import java.util.concurrent.CompletableFuture;
 final class NoStore implements DurableStore {
 
     @Override
-    public boolean keeps() {
-        return false;
-    }
-
-    @Override
     public void replay(Visitor found) {
         // Nothing was kept.
     }

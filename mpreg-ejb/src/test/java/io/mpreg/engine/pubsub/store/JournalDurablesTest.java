@@ -252,6 +252,7 @@ class JournalDurablesTest {
         DurableStore third = LazyDurables.of(own, Durability.OS, platform, ulids);
         assertThat(contents(third).messages).containsExactly("n:1");
         third.close();
-        assertThat(LazyDurables.of(own, Durability.MEMORY, platform, ulids).keeps()).isFalse();
+        assertThat(LazyDurables.of(own, Durability.MEMORY, platform, ulids))
+                .isSameAs(DurableStore.NONE);
     }
 }
