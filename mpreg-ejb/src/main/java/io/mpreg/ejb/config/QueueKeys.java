@@ -2,7 +2,7 @@ package io.mpreg.ejb.config;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.Optional;
 

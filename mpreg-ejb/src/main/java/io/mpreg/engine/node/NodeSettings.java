@@ -5,7 +5,7 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.session.spi.SessionSettings;

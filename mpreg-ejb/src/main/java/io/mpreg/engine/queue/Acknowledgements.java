@@ -1,6 +1,8 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.LocalDelivery;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -48,7 +50,7 @@ public final class Acknowledgements {
                 under.size() == 1
                         ? under.get(0)
                         : CompletableFuture.allOf(under.toArray(CompletableFuture<?>[]::new));
-        return last.show(done.thenApply(ignored -> all));
+        return last.forApplication(done.thenApply(ignored -> all));
     }
 
     private static LocalDelivery local(Delivery<?> delivery) {

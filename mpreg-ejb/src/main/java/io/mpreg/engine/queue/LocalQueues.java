@@ -24,6 +24,18 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.live.Completions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueWriter;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.BrowsePosition;
+import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -50,13 +62,13 @@ final class LocalQueues implements QueueClient {
 
     private static final Logger LOG = System.getLogger(LocalQueues.class.getName());
     private static final int TIDY_EVERY = 64;
-    private static final int LONGEST_TEXT = 1_000;
+    private static final int MAX_TEXT_LENGTH = 1_000;
 
     private final QueueEngine engine;
-    private final Hub hub;
-    private final TopicSending topicSending;
+    private final QueueContext hub;
+    private final TopicSender topicSending;
     private final ClientContext context;
-    private final boolean makes;
+    private final boolean autoCreate;
     private final Completions completions;
     private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
 
@@ -65,16 +77,16 @@ final class LocalQueues implements QueueClient {
      */
     LocalQueues(
             QueueEngine engine,
-            Hub hub,
-            TopicSending topicSending,
+            QueueContext hub,
+            TopicSender topicSending,
             ClientContext context,
             boolean makes) {
         this.engine = engine;
-        this.makes = makes;
+        this.autoCreate = makes;
         this.hub = hub;
         this.topicSending = topicSending;
         this.context = context;
-        this.completions = new Completions(context.callbacks(), hub.turns);
+        this.completions = new Completions(context.callbacks(), hub.batches);
     }
 
     @Override
@@ -105,14 +117,14 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public boolean delete(String queue) {
-        QueueNames.check(queue);
+        QueueArguments.check(queue);
         admit(queue);
         return engine.delete(queue);
     }
 
     @Override
     public long purge(String queue) {
-        return new Inspection(own(queue)).purge();
+        return new QueueInspector(own(queue)).purge();
     }
 
     @Override
@@ -132,7 +144,8 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public Optional<QueueInfo> info(String queue) {
-        return Optional.ofNullable(engine.find(queue)).map(found -> new Inspection(found).info());
+        return Optional.ofNullable(engine.find(queue))
+                .map(found -> new QueueInspector(found).info());
     }
 
     @Override
@@ -157,15 +170,15 @@ final class LocalQueues implements QueueClient {
         admit(queue);
         RefusedStage<SendReceipt> refused = refusal(queue, message);
         if (refused != null) {
-            throw Outcomes.shown(refused.refusal());
+            throw StoreWait.withCallerTrace(refused.refusal());
         }
         CompletableFuture<SendReceipt> outcome;
         try {
-            outcome = begin(queue, message, Intake::sendAndDrive);
+            outcome = begin(queue, message, QueueWriter::sendAndDrive);
         } catch (MpregLimitException e) {
-            throw Outcomes.shown(e);
+            throw StoreWait.withCallerTrace(e);
         }
-        return Outcomes.await(outcome);
+        return StoreWait.await(outcome);
     }
 
     @Override
@@ -176,7 +189,7 @@ final class LocalQueues implements QueueClient {
             if (refused != null) {
                 return refused;
             }
-            return completions.show(begin(queue, message, Intake::send));
+            return completions.forApplication(begin(queue, message, QueueWriter::send));
         } catch (MpregException e) {
             return new RefusedStage<>(e);
         }
@@ -188,14 +201,14 @@ final class LocalQueues implements QueueClient {
         if (!outcome.isDone()) {
             hub.store.drive();
         }
-        return Outcomes.await(outcome);
+        return StoreWait.await(outcome);
     }
 
     @Override
     public CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
         try {
-            return completions.show(route(topic, message, strategy));
+            return completions.forApplication(route(topic, message, strategy));
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -225,58 +238,58 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
-        return new Inspection(engine.get(queue)).browse(atLeastOne(limit));
+        return new QueueInspector(engine.get(queue)).browse(atLeastOne(limit));
     }
 
     /** Shows a page of the messages that wait; returns the cursor for the next. */
-    Optional<String> browse(Browsing.Page page, Predicate<WaitingMessage> sink) {
-        return new Inspection(engine.get(page.queue()))
-                .browse(atLeastOne(page.limit()), Place.of(page.after()), sink)
-                .map(Place::cursor);
+    Optional<String> browse(QueuePages.Page page, Predicate<WaitingMessage> sink) {
+        return new QueueInspector(engine.get(page.queue()))
+                .browse(atLeastOne(page.limit()), BrowsePosition.of(page.after()), sink)
+                .map(BrowsePosition::cursor);
     }
 
     /** Shows a page of the dead letters; returns the cursor for the next. */
     Optional<String> deadLetters(
-            Browsing.Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
-        long after = page.after().map(Place::number).orElse(-1L);
-        return new Graveyard(engine, engine.get(page.queue()))
+            QueuePages.Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
+        long after = page.after().map(BrowsePosition::number).orElse(-1L);
+        return new DeadLetterAdmin(engine, engine.get(page.queue()))
                 .list(new HashSet<>(ids), atLeastOne(page.limit()), after, sink)
                 .map(String::valueOf);
     }
 
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
-        return new Graveyard(engine, engine.get(queue)).list(atLeastOne(limit));
+        return new DeadLetterAdmin(engine, engine.get(queue)).list(atLeastOne(limit));
     }
 
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
-        return new Graveyard(engine, engine.get(queue)).find(messageId);
+        return new DeadLetterAdmin(engine, engine.get(queue)).find(messageId);
     }
 
     @Override
     public int redrive(String queue, RedriveSpec spec) {
-        Redriving redriving = redriving(queue, spec);
-        return Outcomes.await(redriving.begin(), redriving.longestMs());
+        Redrive redriving = redriving(queue, spec);
+        return StoreWait.await(redriving.begin(), redriving.timeoutMs());
     }
 
     @Override
     public CompletionStage<Integer> redriveAsync(String queue, RedriveSpec spec) {
         try {
-            return completions.show(redriving(queue, spec).begin());
+            return completions.forApplication(redriving(queue, spec).begin());
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private Redriving redriving(String queue, RedriveSpec spec) {
+    private Redrive redriving(String queue, RedriveSpec spec) {
         spec.to().ifPresent(this::admit);
-        return new Graveyard(engine, own(queue)).redrive(spec);
+        return new DeadLetterAdmin(engine, own(queue)).redrive(spec);
     }
 
     @Override
     public long purgeDeadLetters(String queue) {
-        return new Graveyard(engine, own(queue)).purge();
+        return new DeadLetterAdmin(engine, own(queue)).purge();
     }
 
     private void admit(String queue) {
@@ -291,25 +304,25 @@ final class LocalQueues implements QueueClient {
 
     private @Nullable RefusedStage<SendReceipt> refusal(String name, QueueMessage message) {
         LiveQueue known = engine.find(name);
-        return known == null ? null : known.intake().refusal(message.guarantee());
+        return known == null ? null : known.writer().refusal(message.guarantee());
     }
 
     /* What is admitted, and not refused at once. */
     private CompletableFuture<SendReceipt> begin(
             String name,
             QueueMessage message,
-            BiFunction<Intake, StoredMessage, CompletableFuture<SendReceipt>> sending) {
+            BiFunction<QueueWriter, StoredMessage, CompletableFuture<SendReceipt>> sending) {
         DeliveryTerms terms = terms(message);
-        Content content = content(message.topic(), message);
-        LiveQueue queue = makes ? engine.getOrMake(name) : engine.get(name);
+        MessageContent content = content(message.topic(), message);
+        LiveQueue queue = autoCreate ? engine.getOrCreate(name) : engine.get(name);
         boolean ownLife = message.timeToLive().isPresent();
-        return sending.apply(queue.intake(), stamped(queue, id(message), content, terms, ownLife));
+        return sending.apply(queue.writer(), stamped(queue, id(message), content, terms, ownLife));
     }
 
     private CompletableFuture<RoutedReceipt> route(
             String topic, QueueMessage message, SendStrategy strategy) {
         DeliveryTerms terms = terms(message);
-        Content content = content(Optional.of(topic), message);
+        MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
         boolean ownLife = message.timeToLive().isPresent();
         return topicSending.send(
@@ -317,7 +330,7 @@ final class LocalQueues implements QueueClient {
                 strategy,
                 content,
                 id,
-                queue -> queue.intake().send(stamped(queue, id, content, terms, ownLife)));
+                queue -> queue.writer().send(stamped(queue, id, content, terms, ownLife)));
     }
 
     private Ulid id(QueueMessage message) {
@@ -326,7 +339,11 @@ final class LocalQueues implements QueueClient {
 
     /* What a message is in a queue; the queue's lifetime counts where it has none of its own. */
     private StoredMessage stamped(
-            LiveQueue queue, Ulid id, Content content, DeliveryTerms terms, boolean ownLife) {
+            LiveQueue queue,
+            Ulid id,
+            MessageContent content,
+            DeliveryTerms terms,
+            boolean ownLife) {
         long now = hub.millis();
         DeliveryTerms timed = terms.in(queue.settings(), now, ownLife);
         StoredHead head = new StoredHead(queue.number(), id, now, timed, queue.receivers());
@@ -340,7 +357,7 @@ final class LocalQueues implements QueueClient {
         }
         message.dedupeId().ifPresent(id -> text("dedupeId", id));
         message.orderingKey().ifPresent(key -> text("orderingKey", key));
-        QueueNames.notNegative("delayMs", message.delay());
+        QueueArguments.notNegative("delayMs", message.delay());
         boolean waits = !message.delay().isZero() || message.deliverAt().isPresent();
         if (message.guarantee() == Guarantee.FIRE_AND_FORGET && waits) {
             throw MpregRequestException.field(
@@ -357,7 +374,7 @@ final class LocalQueues implements QueueClient {
                         message.priority(),
                         Math.max(due, notBefore),
                         message.timeToLive()
-                                .flatMap(QueueNames::lifetime)
+                                .flatMap(QueueArguments::lifetime)
                                 .map(life -> Deadlines.after(now, life))
                                 .orElse(DeliveryTerms.NEVER),
                         message.orderingKey(),
@@ -366,20 +383,20 @@ final class LocalQueues implements QueueClient {
                 .canonical();
     }
 
-    private Content content(Optional<String> topic, QueueMessage message) {
+    private MessageContent content(Optional<String> topic, QueueMessage message) {
         if (topic.isPresent()) {
             context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
         }
         Headers headers = Correlation.onto(message.headers());
         context.gate().admitHeaders(context.caller(), headers);
-        return new Content(topic, headers, context.encode(message.payload()));
+        return new MessageContent(topic, headers, context.encode(message.payload()));
     }
 
     private static void text(String field, String text) {
-        if (text.isEmpty() || text.length() > LONGEST_TEXT) {
+        if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
             throw MpregRequestException.field(
                     field,
-                    "it must have 1 to " + LONGEST_TEXT + " characters, has " + text.length());
+                    "it must have 1 to " + MAX_TEXT_LENGTH + " characters, has " + text.length());
         }
     }
 
@@ -392,7 +409,7 @@ final class LocalQueues implements QueueClient {
 
     private static void end(@Nullable LocalConsumer consumer) {
         if (consumer != null) {
-            consumer.end(Departure.LOST);
+            consumer.end(ConsumerEnd.LOST);
         }
     }
 }

@@ -12,6 +12,15 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.state.BrowsePosition;
+import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -35,10 +44,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueEngine implements AutoCloseable {
 
-    private final Hub hub;
+    private final QueueContext hub;
     private final ConcurrentMap<String, LiveQueue> queues = new ConcurrentHashMap<>();
-    private final ReentrantLock making = new ReentrantLock();
-    private final TopicSending topicSending;
+    private final ReentrantLock creationLock = new ReentrantLock();
+    private final TopicSender topicSending;
     private int numbers;
     private volatile boolean closed;
 
@@ -76,7 +85,7 @@ public final class QueueEngine implements AutoCloseable {
             QueueStore store,
             MemoryBudget memory) {
         this(
-                new Hub(
+                new QueueContext(
                         settings,
                         node,
                         platform,
@@ -98,7 +107,7 @@ public final class QueueEngine implements AutoCloseable {
             QueueStore store,
             RandomGenerator random) {
         this(
-                new Hub(
+                new QueueContext(
                         settings,
                         node,
                         platform,
@@ -110,11 +119,11 @@ public final class QueueEngine implements AutoCloseable {
                         MemoryBudget.unlimited()));
     }
 
-    private QueueEngine(Hub hub) {
+    private QueueEngine(QueueContext hub) {
         this.hub = hub;
-        this.topicSending = new TopicSending(this, hub);
-        Recovered recovered = new Recovered(hub);
-        hub.store.telling(hub.turns::during);
+        this.topicSending = new TopicSender(this, hub);
+        QueueRecovery recovered = new QueueRecovery(hub);
+        hub.store.batchCallbacksWith(hub.batches::during);
         hub.store.recover(recovered);
         queues.putAll(recovered.queues());
         hub.account.add(queues.size() * LiveQueue.BYTES);
@@ -146,21 +155,21 @@ public final class QueueEngine implements AutoCloseable {
      */
     @Override
     public void close() {
-        making.lock();
+        creationLock.lock();
         try {
             if (closed) {
                 return;
             }
             closed = true;
         } finally {
-            making.unlock();
+            creationLock.unlock();
         }
         queues.values().forEach(LiveQueue::close);
         for (LiveQueue queue : queues.values()) {
             for (LocalConsumer consumer : queue.consumers()) {
-                consumer.end(Departure.STOPPED);
+                consumer.end(ConsumerEnd.STOPPED);
                 // Who has not settled anything by now does so after the next start.
-                consumer.end(Departure.LOST);
+                consumer.end(ConsumerEnd.LOST);
             }
         }
         hub.store.close();
@@ -178,21 +187,21 @@ public final class QueueEngine implements AutoCloseable {
      * @param each returns whether it wants another one
      */
     public void visit(String queue, Predicate<? super WaitingMessage> each) {
-        new Inspection(get(queue)).browse(Integer.MAX_VALUE, Place.START, each);
+        new QueueInspector(get(queue)).browse(Integer.MAX_VALUE, BrowsePosition.START, each);
     }
 
     /** The queue of that name. */
     LiveQueue get(String name) {
         LiveQueue queue = find(name);
         if (queue == null) {
-            QueueNames.check(name);
+            QueueArguments.check(name);
             throw MpregRequestException.notFound("queue", name);
         }
         return queue;
     }
 
     /** The queue of that name, which is made if that is allowed. */
-    LiveQueue getOrMake(String name) {
+    LiveQueue getOrCreate(String name) {
         LiveQueue queue = find(name);
         if (queue == null && hub.settings.autoCreate()) {
             create(name, hub.settings.queue());
@@ -207,13 +216,13 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     boolean create(QueueSpec spec) {
-        QueueNames.check(spec.name());
-        return create(spec.name(), QueueNames.settings(spec, hub.settings.queue()));
+        QueueArguments.check(spec.name());
+        return create(spec.name(), QueueArguments.settings(spec, hub.settings.queue()));
     }
 
     private boolean create(String name, QueueSettings settings) {
-        QueueNames.check(name);
-        making.lock();
+        QueueArguments.check(name);
+        creationLock.lock();
         try {
             checkOpen();
             if (queues.containsKey(name)) {
@@ -241,12 +250,12 @@ public final class QueueEngine implements AutoCloseable {
             queues.put(name, queue);
             return true;
         } finally {
-            making.unlock();
+            creationLock.unlock();
         }
     }
 
     boolean delete(String name) {
-        making.lock();
+        creationLock.lock();
         LiveQueue queue;
         try {
             checkOpen();
@@ -256,7 +265,7 @@ public final class QueueEngine implements AutoCloseable {
             }
             queue.close();
         } finally {
-            making.unlock();
+            creationLock.unlock();
         }
         List<LocalConsumer> consumers = queue.consumers();
         consumers.forEach(LocalConsumer::deleted);

@@ -13,7 +13,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.issues.QueueNode.Inbox;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -16,10 +16,10 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
-import io.mpreg.engine.queue.Departures;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.time.Platform;
@@ -97,7 +97,7 @@ class RequeuedBeforeTheNextDeliveryTest {
         client.send("q", Payload.json("1"));
         Consumer first = consume();
         consume();
-        Departures.lost(first);
+        SessionConsumers.lost(first);
         got.get(1).ack();
         timelineIs(
                 "queue.enqueued",

@@ -11,6 +11,8 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.state.QueueValidator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -111,7 +113,7 @@ class AddressingModelTest {
 
     private static final class Run {
         final Random random;
-        final World world;
+        final QueueFixture world;
         final SimJournal journal;
         final List<String> log = new ArrayList<>();
         final Map<String, Consumer> there = new LinkedHashMap<>();
@@ -123,7 +125,7 @@ class AddressingModelTest {
 
         Run(long seed) {
             random = new Random(seed);
-            world = new World(QueueEngineSettings.defaults(), seed, new MemoryStore());
+            world = new QueueFixture(QueueEngineSettings.defaults(), seed, new MemoryStore());
             journal = new SimJournal(world.platform);
             world.start(journal.store());
             world.client.create(QueueSpec.builder(QUEUE).ackTimeout(Duration.ofHours(1)).build());
@@ -208,7 +210,7 @@ class AddressingModelTest {
             if (random.nextInt(3) > 0) {
                 log.add("lose " + name);
                 open.removeIf(got -> got.name.equals(name));
-                Departures.lost(consumer);
+                SessionConsumers.lost(consumer);
             } else {
                 log.add("close " + name);
                 sent.values().forEach(message -> message.leaves(name));

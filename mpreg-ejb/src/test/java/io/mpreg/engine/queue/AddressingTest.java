@@ -9,7 +9,8 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
-import io.mpreg.engine.queue.World.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Inbox;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class AddressingTest {
 
     private static final QueueMessage ALL = QueueMessage.of("all").guarantee(Guarantee.BROADCAST);
 
-    private final World world = new World(QueueEngineSettings.defaults());
+    private final QueueFixture world = new QueueFixture(QueueEngineSettings.defaults());
     private final SimJournal journal = new SimJournal(world.platform);
 
     AddressingTest() {
@@ -70,7 +71,7 @@ class AddressingTest {
         }
 
         void lose() {
-            Departures.lost(consumer);
+            SessionConsumers.lost(consumer);
             settle();
         }
 
@@ -233,7 +234,7 @@ class AddressingTest {
         settle();
         first.last().nack("first");
         settle();
-        Departures.lost(bob);
+        SessionConsumers.lost(bob);
         Inbox second = new Inbox();
         second.on(world.client, ConsumerSpec.of("r").id("bob"));
         settle();

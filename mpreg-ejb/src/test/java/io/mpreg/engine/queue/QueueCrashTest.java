@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ class QueueCrashTest {
 
     private static final class Run {
         final Random random;
-        final World world;
+        final QueueFixture world;
         final SimJournal journal;
         final List<String> log = new ArrayList<>();
         final Map<Ulid, Map<String, Fate>> fates = new HashMap<>();
@@ -90,7 +91,7 @@ class QueueCrashTest {
             // Without memory for contents each delivery reads the journal.
             QueueEngineSettings settings = QueueEngineSettings.defaults();
             world =
-                    new World(
+                    new QueueFixture(
                             seed % 2 == 0 ? settings : settings.cache(0), seed, new MemoryStore());
             journal = new SimJournal(world.platform);
             groups = random.nextBoolean() ? List.of("") : List.of("a", "b");

@@ -24,7 +24,8 @@ import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.engine.queue.World.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Inbox;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 class QueueEngineTest {
 
-    private final World world = new World();
+    private final QueueFixture world = new QueueFixture();
 
     private void create(QueueSpec.Builder builder) {
         assertThat(world.client.create(builder.build())).isTrue();
@@ -276,7 +277,7 @@ class QueueEngineTest {
         Consumer consumer = first.on(world.client, "q");
         world.settle();
         first.all.get(1).ack();
-        Departures.lost(consumer);
+        SessionConsumers.lost(consumer);
         assertThat(done(first.all.get(0).ack())).isFalse();
         Inbox second = consume("q");
         assertThat(second.bodies()).containsExactly("a", "c");
@@ -566,8 +567,8 @@ class QueueEngineTest {
         Consumer second = two.on(world.client, "q");
         world.client.send("q", QueueMessage.of("all").guarantee(Guarantee.BROADCAST));
         world.settle();
-        Departures.lost(first);
-        Departures.lost(second);
+        SessionConsumers.lost(first);
+        SessionConsumers.lost(second);
         world.settle();
         assertThat(world.stats("q").depth()).isEqualTo(1);
         assertThat(consume("q").bodies()).containsExactly("all");
@@ -585,7 +586,7 @@ class QueueEngineTest {
         world.settle();
         assertThat(one.bodies()).containsExactly("a");
         assertThat(two.all).isEmpty();
-        Departures.lost(first);
+        SessionConsumers.lost(first);
         world.settle();
         assertThat(two.bodies()).containsExactly("a", "b");
     }
@@ -718,7 +719,7 @@ class QueueEngineTest {
 
     @Test
     void whatIsNotThereIsSaid() {
-        World strict = new World(QueueEngineSettings.defaults().autoCreate(false));
+        QueueFixture strict = new QueueFixture(QueueEngineSettings.defaults().autoCreate(false));
         assertThatThrownBy(() -> strict.client.send("nowhere", "m"))
                 .hasMessageContaining("does not exist")
                 .satisfies(
@@ -753,7 +754,7 @@ class QueueEngineTest {
                         false,
                         Durability.OS,
                         true);
-        World other = new World(QueueEngineSettings.defaults().queue(defaults));
+        QueueFixture other = new QueueFixture(QueueEngineSettings.defaults().queue(defaults));
         other.client.send("q", "m");
         assertThat(other.client.info("q").orElseThrow().settings()).isEqualTo(defaults);
     }
@@ -775,7 +776,7 @@ class QueueEngineTest {
                         preset.durability(),
                         preset.singleActive(),
                         Duration.ofSeconds(3));
-        World other = new World(QueueEngineSettings.defaults().queue(defaults));
+        QueueFixture other = new QueueFixture(QueueEngineSettings.defaults().queue(defaults));
         other.client.create(QueueSpec.named("a"));
         assertThat(other.client.info("a").orElseThrow().settings()).isEqualTo(defaults);
         other.client.create(
@@ -883,7 +884,8 @@ class QueueEngineTest {
 
     @Test
     void theNumberOfQueuesIsLimited() {
-        World small = new World(QueueEngineSettings.defaults().limits(2, 1 << 20, 10));
+        QueueFixture small =
+                new QueueFixture(QueueEngineSettings.defaults().limits(2, 1 << 20, 10));
         small.client.send("a", 1);
         small.client.send("b", 1);
         assertThatThrownBy(() -> small.client.send("c", 1)).isInstanceOf(MpregLimitException.class);

@@ -7,7 +7,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.World.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Inbox;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** What queues tell the control plane and the monitor. */
 class QueueEventsTest {
 
-    private final World world = new World();
+    private final QueueFixture world = new QueueFixture();
     private final List<UnifiedMessage> told = new ArrayList<>();
 
     private void listen(String pattern) {

@@ -13,6 +13,8 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.state.QueueValidator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +51,7 @@ class QueueModelTest {
 
     private static final class Run {
         final Random random;
-        final World world;
+        final QueueFixture world;
         final List<String> log = new ArrayList<>();
         final List<Member> members = new ArrayList<>();
 
@@ -65,7 +67,7 @@ class QueueModelTest {
 
         Run(long seed) {
             random = new Random(seed);
-            world = new World(QueueEngineSettings.defaults(), seed, new MemoryStore());
+            world = new QueueFixture(QueueEngineSettings.defaults(), seed, new MemoryStore());
             priority = random.nextInt(4) == 0;
             maxRetries = random.nextInt(3);
             deadLetter = random.nextInt(5) > 0;

@@ -17,6 +17,9 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.state.QueueValidator;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;
@@ -61,17 +64,17 @@ class QueueStressTest {
         engine =
                 new QueueEngine(
                         QueueEngineSettings.defaults().cache(64 << 10),
-                        World.NODE,
+                        QueueFixture.NODE,
                         platform,
                         new UlidSource(Clock.system(), ThreadLocalRandom.current()),
-                        new UnifiedRouter(World.NODE),
+                        new UnifiedRouter(QueueFixture.NODE),
                         Monitor.OFF,
                         store);
         client =
                 engine.client(
                         new ClientContext(
                                 Caller.local("test"),
-                                new World.Texts(),
+                                new QueueFixture.Texts(),
                                 new Gate(GateSettings.defaults()),
                                 workers));
     }
@@ -167,7 +170,7 @@ class QueueStressTest {
                             });
             // It has not got enough when too much of its prefetch is forgotten.
             enough.await(50, TimeUnit.MILLISECONDS);
-            Departures.lost(consumer);
+            SessionConsumers.lost(consumer);
         }
     }
 
@@ -237,7 +240,7 @@ class QueueStressTest {
                 engine.client(
                         new ClientContext(
                                 Caller.local("narrow"),
-                                new World.Texts(),
+                                new QueueFixture.Texts(),
                                 new Gate(GateSettings.defaults()),
                                 only));
         CountDownLatch done = new CountDownLatch(20);

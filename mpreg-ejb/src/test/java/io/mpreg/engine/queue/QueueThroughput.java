@@ -16,6 +16,7 @@ import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;

@@ -10,6 +10,8 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.queue.capacity.BoundedCounter;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +52,7 @@ class ReadAheadTest {
         run.drain();
 
         assertThat(run.got).hasSize(2_000);
-        assertThat(run.most).isPositive().isLessThanOrEqualTo(run.ahead().most());
+        assertThat(run.most).isPositive().isLessThanOrEqualTo(run.ahead().limit());
         assertThat(run.ahead().taken()).isZero();
         // Segments end now and then, and compaction reads, too.
         assertThat(run.journal.reads() - before).isLessThan(2_000 / 3);
@@ -60,19 +62,19 @@ class ReadAheadTest {
     void readsWithoutRoomOneByOne() {
         Run run = new Run(2);
         run.fill(200, 100);
-        run.ahead().force(run.ahead().most());
+        run.ahead().force(run.ahead().limit());
         run.consume("a");
         run.consume("b");
         run.drain();
 
         assertThat(run.got).hasSize(200);
-        assertThat(run.ahead().taken()).isEqualTo(run.ahead().most());
+        assertThat(run.ahead().taken()).isEqualTo(run.ahead().limit());
     }
 
     /** Two queues that share a journal, and keep nothing at hand. */
     private static final class Run {
         final Random random;
-        final World world;
+        final QueueFixture world;
         final SimJournal journal;
         final Map<Ulid, String> sent = new HashMap<>();
         final Set<Ulid> gone = new HashSet<>();
@@ -83,7 +85,9 @@ class ReadAheadTest {
 
         Run(long seed) {
             random = new Random(seed);
-            world = new World(QueueEngineSettings.defaults().cache(0), seed, new MemoryStore());
+            world =
+                    new QueueFixture(
+                            QueueEngineSettings.defaults().cache(0), seed, new MemoryStore());
             journal = new SimJournal(world.platform);
             world.start(journal.store());
             QUEUES.forEach(this::create);
@@ -100,8 +104,8 @@ class ReadAheadTest {
                             .build());
         }
 
-        Room ahead() {
-            return world.engine.queue("a").orElseThrow().hub().ahead;
+        BoundedCounter ahead() {
+            return world.engine.queue("a").orElseThrow().hub().readAhead;
         }
 
         void run() {

@@ -17,7 +17,8 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.journal.SimJournal;
-import io.mpreg.engine.queue.World.Inbox;
+import io.mpreg.engine.queue.QueueFixture.Inbox;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** What a node knows of its queues after it was stopped, killed or lost power. */
 class RestartTest {
 
-    private final World world = new World(QueueEngineSettings.defaults());
+    private final QueueFixture world = new QueueFixture(QueueEngineSettings.defaults());
     private final SimJournal journal = new SimJournal(world.platform);
 
     RestartTest() {
@@ -395,7 +396,8 @@ class RestartTest {
     @Test
     void bodiesAreReadFromTheJournalWhenTheyAreNotAtHand() {
         world.engine.close();
-        World small = new World(QueueEngineSettings.defaults().cache(0), 5, new MemoryStore());
+        QueueFixture small =
+                new QueueFixture(QueueEngineSettings.defaults().cache(0), 5, new MemoryStore());
         SimJournal disk = new SimJournal(small.platform);
         small.start(disk.store());
         for (int i = 0; i < 300; i++) {

@@ -9,7 +9,7 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Platform;

@@ -12,7 +12,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.time.Platform;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

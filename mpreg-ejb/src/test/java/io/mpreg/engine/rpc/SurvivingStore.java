@@ -1,12 +1,12 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.Burial;
-import io.mpreg.engine.queue.Content;
-import io.mpreg.engine.queue.CopyStates;
-import io.mpreg.engine.queue.QueueStore;
-import io.mpreg.engine.queue.StoredMessage;
-import io.mpreg.engine.queue.StoredQueue;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class SurvivingStore implements QueueStore {
                                 ref,
                                 message.head(),
                                 message.content().size(),
-                                new CopyStates(0, failed.getOrDefault(ref, Map.of()), Map.of())));
+                                new StoredCopies(0, failed.getOrDefault(ref, Map.of()), Map.of())));
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class SurvivingStore implements QueueStore {
     }
 
     @Override
-    public Content read(long ref) {
+    public MessageContent read(long ref) {
         return messages.get(ref).content();
     }
 
@@ -92,7 +92,8 @@ public final class SurvivingStore implements QueueStore {
     }
 
     @Override
-    public void bury(long ref, int group, Burial burial, Durability level, Progress progress) {
+    public void deadLetter(
+            long ref, int group, DeadLetterCause burial, Durability level, Progress progress) {
         if (!dead) {
             progress.reached(ref, Durability.DISK);
         }

@@ -25,7 +25,7 @@ import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;

@@ -12,13 +12,13 @@ import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
-import io.mpreg.engine.queue.Burial;
-import io.mpreg.engine.queue.Content;
-import io.mpreg.engine.queue.QueueStore;
-import io.mpreg.engine.queue.Receiver;
-import io.mpreg.engine.queue.StoredMark;
-import io.mpreg.engine.queue.StoredMessage;
-import io.mpreg.engine.queue.StoredQueue;
+import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Path;
@@ -53,10 +53,10 @@ public final class JournalStore implements QueueStore {
     private final Opener opener;
     private final Platform platform;
     private final LongConsumer latest;
-    private final Moves moves = new Moves();
+    private final MovedRecords moves = new MovedRecords();
     private final Map<Integer, Long> definitions = new HashMap<>();
-    private @Nullable Work work;
-    private Consumer<Runnable> telling = Runnable::run;
+    private @Nullable OpenJournal work;
+    private Consumer<Runnable> batchCallbacksWith = Runnable::run;
 
     /**
      * A store over the journal in a folder, which {@link #recover} opens.
@@ -108,28 +108,28 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public void telling(Consumer<Runnable> turn) {
-        telling = turn;
+    public void batchCallbacksWith(Consumer<Runnable> turn) {
+        batchCallbacksWith = turn;
     }
 
     @Override
     public void recover(Recovery recovery) {
-        Replayed replayed = new Replayed();
+        QueueReplay replayed = new QueueReplay();
         Journal journal = opener.open(replayed, moves::put);
-        journal.notifyWithin(telling);
-        work = new Work(journal, moves, platform);
+        journal.notifyWithin(batchCallbacksWith);
+        work = new OpenJournal(journal, moves, platform);
         long before = replayed.latest(journal.latest());
         latest.accept(before);
-        Elapsed elapsed = new Elapsed(before, platform.clock().millis());
+        ClockCorrection elapsed = new ClockCorrection(before, platform.clock().millis());
         replayed.present(recovery, work, definitions, elapsed);
     }
 
     @Override
     public void save(StoredQueue queue) {
         Journal journal = work().journal;
-        Written written = new Written();
+        AwaitedWrite written = new AwaitedWrite();
         long position =
-                journal.append(QUEUE, QueueForm.write(queue), NOTHING, SyncLevel.DISK, written);
+                journal.append(QUEUE, QueueRecord.write(queue), NOTHING, SyncLevel.DISK, written);
         journal.drive();
         written.await();
         Long before;
@@ -148,7 +148,7 @@ public final class JournalStore implements QueueStore {
             position = definitions.remove(queue);
         }
         if (position != null) {
-            Written written = new Written();
+            AwaitedWrite written = new AwaitedWrite();
             work().release(position, 0, Durability.DISK, written);
             work().journal.drive();
             written.await();
@@ -168,7 +168,7 @@ public final class JournalStore implements QueueStore {
                     journal.append(MESSAGE, header, body, SyncLevel.OS, AppendListener.IGNORED);
             progress.reached(position, Durability.MEMORY);
         } else {
-            journal.append(MESSAGE, header, body, safe(level), new Told(level, progress));
+            journal.append(MESSAGE, header, body, safe(level), new AppendCallback(level, progress));
         }
     }
 
@@ -179,14 +179,14 @@ public final class JournalStore implements QueueStore {
             return;
         }
         byte[] body = message.content().payload().bytes();
-        Told told = new Told(level, progress);
+        AppendCallback told = new AppendCallback(level, progress);
         work().journal.appendAndDrive(MESSAGE, header(message), body, safe(level), told);
     }
 
     private byte[] header(StoredMessage message) {
         long replaced =
                 message.replaced().map(copy -> work().states.sequence(copy.ref())).orElse(0L);
-        return MessageForm.header(message, replaced);
+        return MessageRecord.header(message, replaced);
     }
 
     private static SyncLevel safe(Durability level) {
@@ -194,7 +194,7 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public Content read(long ref) {
+    public MessageContent read(long ref) {
         JournalRecord entry =
                 work().journal
                         .read(moves.resolve(ref))
@@ -205,11 +205,11 @@ public final class JournalStore implements QueueStore {
                                                 "the message at position "
                                                         + ref
                                                         + " is not in the journal any more"));
-        return MessageForm.content(entry.header(), entry.body());
+        return MessageRecord.content(entry.header(), entry.body());
     }
 
     @Override
-    public void readTogether(long[] refs, int count, @Nullable Content[] into) {
+    public void readTogether(long[] refs, int count, @Nullable MessageContent[] into) {
         long[] positions = new long[count];
         for (int i = 0; i < count; i++) {
             positions[i] = moves.resolve(refs[i]);
@@ -218,9 +218,9 @@ public final class JournalStore implements QueueStore {
     }
 
     /* What cannot be understood is told to who asks for it alone. */
-    private static @Nullable Content contentOrNull(JournalRecord entry) {
+    private static @Nullable MessageContent contentOrNull(JournalRecord entry) {
         try {
-            return MessageForm.content(entry.header(), entry.body());
+            return MessageRecord.content(entry.header(), entry.body());
         } catch (RuntimeException e) {
             return null;
         }
@@ -243,12 +243,12 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public void acknowledged(long ref, Receiver receiver, Durability level, Progress progress) {
+    public void acknowledged(long ref, ConsumerName receiver, Durability level, Progress progress) {
         work().states.change(ref, states -> states.acknowledged(receiver), level, progress);
     }
 
     @Override
-    public void left(long ref, Receiver receiver, Durability level, Progress progress) {
+    public void left(long ref, ConsumerName receiver, Durability level, Progress progress) {
         work().states.change(ref, states -> states.left(receiver), level, progress);
     }
 
@@ -258,8 +258,9 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public void bury(long ref, int group, Burial burial, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.buried(group, burial), level, progress);
+    public void deadLetter(
+            long ref, int group, DeadLetterCause burial, Durability level, Progress progress) {
+        work().states.change(ref, states -> states.dead(group, burial), level, progress);
     }
 
     @Override
@@ -280,26 +281,26 @@ public final class JournalStore implements QueueStore {
         }
     }
 
-    private Work work() {
+    private OpenJournal work() {
         return Objects.requireNonNull(work, "the store was not recovered");
     }
 
     /** What an open journal is worked with. */
-    static final class Work {
+    static final class OpenJournal {
         final Journal journal;
-        final States states;
-        final Marks marks;
-        private final Moves moves;
-        private final Releases onDisk;
-        private final Releases written;
+        final StateWriter states;
+        final MarkWriter marks;
+        private final MovedRecords moves;
+        private final ReleaseWriter onDisk;
+        private final ReleaseWriter written;
 
-        Work(Journal journal, Moves moves, Platform platform) {
+        OpenJournal(Journal journal, MovedRecords moves, Platform platform) {
             this.journal = journal;
             this.moves = moves;
-            this.states = new States(this, moves, platform);
-            this.marks = new Marks(this, journal, platform);
-            this.onDisk = new Releases(journal, marks, SyncLevel.DISK, platform);
-            this.written = new Releases(journal, marks, SyncLevel.OS, platform);
+            this.states = new StateWriter(this, moves, platform);
+            this.marks = new MarkWriter(this, journal, platform);
+            this.onDisk = new ReleaseWriter(journal, marks, SyncLevel.DISK, platform);
+            this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, platform);
         }
 
         /** Releases a record, and another one where it is not 0. */
@@ -328,11 +329,11 @@ public final class JournalStore implements QueueStore {
     }
 
     /** Passes on what became of an append. */
-    static final class Told implements AppendListener {
+    static final class AppendCallback implements AppendListener {
         private final Durability level;
         private final Progress progress;
 
-        Told(Durability level, Progress progress) {
+        AppendCallback(Durability level, Progress progress) {
             this.level = level;
             this.progress = progress;
         }

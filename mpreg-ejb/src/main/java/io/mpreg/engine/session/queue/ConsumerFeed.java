@@ -7,7 +7,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.queue.Departures;
+import io.mpreg.engine.queue.SessionConsumers;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
@@ -172,7 +172,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         if (goes) {
             session.send(push, false);
         } else if (wanted) {
-            Departures.unload(delivery);
+            SessionConsumers.unload(delivery);
             refill();
         } else {
             delivery.nack(Refusal.release());
@@ -203,7 +203,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
 
     /** The client is gone, or another consumer takes the place of this one. */
     void abort() {
-        end(Departures::lost);
+        end(SessionConsumers::lost);
         forget();
     }
 
@@ -230,7 +230,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
 
     /** Whether none of its deliveries can be settled any more. */
     synchronized boolean isSettled() {
-        return unsettled.values().stream().allMatch(Departures::isSettled);
+        return unsettled.values().stream().allMatch(SessionConsumers::isSettled);
     }
 
     /** Ends it with its client, whatever happens; always true. */
@@ -317,7 +317,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         @Override
         public void completed() {
             if (written) {
-                Departures.unload(delivery);
+                SessionConsumers.unload(delivery);
             }
             if (intake.window.left(size)) {
                 intake.refill();

@@ -17,7 +17,7 @@ import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.engine.queue.Browsing;
+import io.mpreg.engine.queue.QueuePages;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -274,15 +274,15 @@ public final class QueueOperations {
     private static void browse(SessionCore session, RequestFields fields, PendingReply answer) {
         ReplyPage messages = new ReplyPage(session);
         Optional<String> cursor =
-                Browsing.waiting(
+                QueuePages.waiting(
                         of(session),
                         page(fields),
                         message -> messages.add(waiting(session, message)));
         messages.answer(answer, cursor);
     }
 
-    private static Browsing.Page page(RequestFields fields) {
-        return new Browsing.Page(
+    private static QueuePages.Page page(RequestFields fields) {
+        return new QueuePages.Page(
                 queue(fields), fields.integer("limit", LIMIT, 1), fields.optionalText("cursor"));
     }
 
@@ -334,12 +334,12 @@ public final class QueueOperations {
     private static void deadLetters(
             SessionCore session, RequestFields fields, PendingReply answer) {
         ReplyPage messages = new ReplyPage(session);
-        Browsing.Page page = page(fields);
+        QueuePages.Page page = page(fields);
         List<Ulid> ids = ids(fields);
         Optional<String> cursor =
                 fields.has("messageIds") && ids.isEmpty()
                         ? Optional.empty()
-                        : Browsing.dead(
+                        : QueuePages.dead(
                                 of(session),
                                 page,
                                 ids,

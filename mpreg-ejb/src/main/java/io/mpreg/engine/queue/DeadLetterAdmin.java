@@ -1,0 +1,141 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.DeadLetters;
+import io.mpreg.engine.queue.state.QueueEffects;
+import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The dead letters of a queue: shows them, sends them again, removes them. */
+final class DeadLetterAdmin {
+
+    private final QueueEngine engine;
+    private final LiveQueue queue;
+
+    DeadLetterAdmin(QueueEngine engine, LiveQueue queue) {
+        this.engine = engine;
+        this.queue = queue;
+    }
+
+    List<DeadLetter> list(int limit) {
+        return select(Set.of(), limit).stream().map(this::letter).toList();
+    }
+
+    /**
+     * Shows dead letters.
+     *
+     * @param ids of which messages; of all if there are none
+     * @param after the number of the last one of the page before
+     * @param sink takes the next one; false if it has no room for it
+     * @return the number of the last one of this page; empty if there is no more
+     */
+    Optional<Long> list(Set<Ulid> ids, int limit, long after, Predicate<DeadLetter> sink) {
+        List<DeadLetters.Dead> next =
+                queue.with(
+                        (stock, aftermath) ->
+                                stock.dead.after(after, dead -> isOne(dead, ids), limit));
+        long last = after;
+        for (DeadLetters.Dead dead : next) {
+            if (!sink.test(letter(dead))) {
+                return Optional.of(last);
+            }
+            last = dead.number();
+        }
+        return next.size() < limit ? Optional.empty() : Optional.of(last);
+    }
+
+    private static boolean isOne(DeadLetters.Dead dead, Set<Ulid> ids) {
+        return ids.isEmpty() || ids.contains(dead.copy().id());
+    }
+
+    private DeadLetter letter(DeadLetters.Dead dead) {
+        Copy entry = dead.copy();
+        MessageContent content = queue.read(entry.ref);
+        return new DeadLetter(
+                entry.id(),
+                queue.name(),
+                content.topic(),
+                content.payload(),
+                content.headers(),
+                dead.cause().reason(),
+                dead.cause().attempts(),
+                dead.cause().lastError(),
+                Instant.ofEpochMilli(entry.sentAt),
+                Instant.ofEpochMilli(dead.cause().diedAt()));
+    }
+
+    /** A dead letter of that message. */
+    Optional<DeadLetter> find(Ulid id) {
+        return select(Set.of(id), 1).stream().findFirst().map(this::letter);
+    }
+
+    /** The sending again of dead letters, which has to be begun. */
+    Redrive redrive(RedriveSpec spec) {
+        LiveQueue target = spec.to().isPresent() ? engine.get(spec.to().get()) : queue;
+        double rate = spec.ratePerSecond().orElse(Redrive.UNLIMITED);
+        if (!(rate > 0)) {
+            throw MpregRequestException.field(
+                    "ratePerSecond", "it must be more than 0, was " + rate);
+        }
+        Optional<TopicPattern> pattern = spec.topic().map(TopicPattern::of);
+        boolean any = pattern.isEmpty() && spec.headers().isEmpty();
+        List<DeadLetters.Dead> chosen = new ArrayList<>();
+        for (DeadLetters.Dead dead : select(new HashSet<>(spec.messageIds()), Integer.MAX_VALUE)) {
+            DeadLetterCause burial = dead.cause();
+            boolean fits =
+                    spec.reason()
+                            .map(r -> burial.reason().contains(r) || burial.lastError().contains(r))
+                            .orElse(true);
+            if (fits && (any || fits(queue.read(dead.copy().ref), pattern, spec))) {
+                chosen.add(dead);
+            }
+        }
+        return new Redrive(queue, target, chosen, rate);
+    }
+
+    private static boolean fits(
+            MessageContent content, Optional<TopicPattern> pattern, RedriveSpec spec) {
+        boolean topic =
+                pattern.isEmpty()
+                        || content.topic()
+                                .map(name -> pattern.get().matches(TopicName.of(name)))
+                                .orElse(false);
+        return topic && content.headers().contains(spec.headers());
+    }
+
+    long purge() {
+        List<DeadLetters.Dead> all = select(Set.of(), Integer.MAX_VALUE);
+        long purged = 0;
+        for (DeadLetters.Dead dead : all) {
+            purged += queue.with((stock, after) -> gone(stock, dead, after)) ? 1 : 0;
+        }
+        return purged;
+    }
+
+    private static boolean gone(QueueState stock, DeadLetters.Dead dead, QueueEffects after) {
+        if (!stock.dead.remove(dead)) {
+            return false;
+        }
+        stock.exits.forget(dead.copy(), after);
+        return true;
+    }
+
+    private List<DeadLetters.Dead> select(Set<Ulid> ids, int limit) {
+        return queue.with((stock, after) -> stock.dead.select(dead -> isOne(dead, ids), limit));
+    }
+}

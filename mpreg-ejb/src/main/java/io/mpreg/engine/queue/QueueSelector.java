@@ -1,0 +1,105 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.topic.TopicName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Chooses among the queues that are bound to a topic.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class QueueSelector {
+
+    private static final int MAX_TOPICS = 4_096;
+
+    /** How much busier a queue may be and still be preferred for having got the topic before. */
+    private static final double AFFINITY = 1.1;
+
+    private final RandomGenerator random;
+    private final Map<TopicName, Last> lasts =
+            new LinkedHashMap<>(16, 0.75f, true) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<TopicName, Last> eldest) {
+                    return size() > MAX_TOPICS;
+                }
+            };
+
+    QueueSelector(QueueContext hub) {
+        this.random = hub.random;
+    }
+
+    /**
+     * Those that get the message.
+     *
+     * @param candidates at least one, the highest priority first
+     */
+    List<CandidateQueue> of(
+            List<CandidateQueue> candidates, SendStrategy strategy, TopicName topic) {
+        return switch (strategy) {
+            case FANOUT_ALL -> candidates;
+            case ROUND_ROBIN -> List.of(next(candidates, topic));
+            case PRIORITY_WEIGHTED -> List.of(weighted(highest(candidates)));
+            case LOAD_BALANCED -> List.of(leastBusy(candidates, topic));
+            case RANDOM_SELECTION -> List.of(weighted(candidates));
+        };
+    }
+
+    private CandidateQueue next(List<CandidateQueue> candidates, TopicName topic) {
+        synchronized (lasts) {
+            Last last = lasts.computeIfAbsent(topic, t -> new Last());
+            return candidates.get((int) (last.turn++ % candidates.size()));
+        }
+    }
+
+    private static List<CandidateQueue> highest(List<CandidateQueue> candidates) {
+        int priority = candidates.get(0).priority();
+        return candidates.stream().filter(c -> c.priority() == priority).toList();
+    }
+
+    private CandidateQueue weighted(List<CandidateQueue> candidates) {
+        long total = candidates.stream().mapToLong(CandidateQueue::weight).sum();
+        long ticket = random.nextLong(total);
+        for (CandidateQueue candidate : candidates) {
+            ticket -= candidate.weight();
+            if (ticket < 0) {
+                return candidate;
+            }
+        }
+        throw new IllegalStateException("weights changed while one was drawn");
+    }
+
+    /* The queue that is likely to be through first: what it holds, by how fast it is worked off. */
+    private CandidateQueue leastBusy(List<CandidateQueue> candidates, TopicName topic) {
+        synchronized (lasts) {
+            Last last = lasts.computeIfAbsent(topic, t -> new Last());
+            CandidateQueue best = candidates.get(0);
+            double least = Double.MAX_VALUE;
+            for (CandidateQueue candidate : candidates) {
+                LiveQueue queue = candidate.queue();
+                double busy = queue.load() + 1.0;
+                busy /= 1 + queue.rate().perSecond();
+                busy /= queue.name().equals(last.queue) ? AFFINITY : 1;
+                if (busy < least) {
+                    least = busy;
+                    best = candidate;
+                }
+            }
+            last.queue = best.queue().name();
+            return best;
+        }
+    }
+
+    /** What was chosen last for a topic. */
+    private static final class Last {
+        private long turn;
+        private String queue = "";
+    }
+}

@@ -1,0 +1,5 @@
+/** Queues. */
+@NullMarked
+package io.mpreg.engine.queue.capacity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package io.mpreg.engine.queue.live;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * How fast the consumers of a queue work, smoothed over a few seconds.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class AcknowledgeRate {
+
+    private static final long MIN_INTERVAL_NANOS = 500_000_000;
+    private static final double KEPT = 0.5;
+
+    private final QueueContext hub;
+    private final LongAdder count = new LongAdder();
+    private long then;
+    private long before;
+    private double rate;
+
+    AcknowledgeRate(QueueContext hub) {
+        this.hub = hub;
+        this.then = hub.platform.clock().nanos();
+    }
+
+    void count() {
+        count.increment();
+    }
+
+    /** Acknowledgements per second. */
+    public synchronized double perSecond() {
+        long now = hub.platform.clock().nanos();
+        long passed = now - then;
+        if (passed >= MIN_INTERVAL_NANOS) {
+            long total = count.sum();
+            double last = (total - before) * 1e9 / passed;
+            rate = KEPT * rate + (1 - KEPT) * last;
+            before = total;
+            then = now;
+        }
+        return rate;
+    }
+}

@@ -1,0 +1,78 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.name.NameGrammar;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Checks what clients say about queues. */
+public final class QueueArguments {
+
+    private static final Duration MAX_DURATION = Duration.ofMillis(Long.MAX_VALUE);
+
+    private QueueArguments() {}
+
+    /** Checks a name: 1 to 200 characters, letters, digits and some others. */
+    public static void check(String name) {
+        NameGrammar.checkQueue(name);
+    }
+
+    /** The settings of a queue: what was asked for, else the defaults. */
+    public static QueueSettings settings(QueueSpec spec, QueueSettings defaults) {
+        int maxDepth = spec.maxDepth().orElse(defaults.maxDepth());
+        int maxRetries = spec.maxRetries().orElse(defaults.maxRetries());
+        if (maxDepth < 1) {
+            throw MpregRequestException.field("maxDepth", "it must be at least 1, was " + maxDepth);
+        }
+        if (maxRetries < 0 || maxRetries >= Short.MAX_VALUE) {
+            throw MpregRequestException.field(
+                    "maxRetries", "it must be 0 to 32766, was " + maxRetries);
+        }
+        Optional<Duration> life =
+                spec.timeToLive().isPresent()
+                        ? lifetime(spec.timeToLive().get())
+                        : defaults.timeToLive();
+        return new QueueSettings(
+                spec.type(),
+                maxDepth,
+                maxRetries,
+                positive("ackTimeoutMs", spec.ackTimeout().orElse(defaults.ackTimeout())),
+                life,
+                notNegative("backoffMs", spec.backoff().orElse(defaults.backoff())),
+                spec.duplicates().orElse(defaults.dedupe()),
+                notNegative("dedupeWindowMs", spec.dedupeWindow().orElse(defaults.dedupeWindow())),
+                spec.keepsDead().orElse(defaults.deadLetter()),
+                spec.durability().orElse(defaults.durability()),
+                spec.singleActive(),
+                notNegative("delayMs", spec.delay().orElse(defaults.delay())));
+    }
+
+    /** Checks how long a message may wait; without an end for 0. */
+    public static Optional<Duration> lifetime(Duration time) {
+        return time.isZero() ? Optional.empty() : Optional.of(positive("ttlMs", time));
+    }
+
+    /** Checks a time that must be at least a millisecond. */
+    static Duration positive(String field, Duration time) {
+        if (Deadlines.millis(time) < 1) {
+            throw MpregRequestException.field(field, "it must be at least 1 ms, was " + time);
+        }
+        return bounded(time);
+    }
+
+    /** Checks a time that may be nothing. */
+    public static Duration notNegative(String field, Duration time) {
+        if (time.isNegative()) {
+            throw MpregRequestException.field(field, "it must not be negative, was " + time);
+        }
+        return bounded(time);
+    }
+
+    /* For ever is so many milliseconds that they can be stored and told. */
+    private static Duration bounded(Duration time) {
+        return Deadlines.millis(time) == Deadlines.NEVER ? MAX_DURATION : time;
+    }
+}

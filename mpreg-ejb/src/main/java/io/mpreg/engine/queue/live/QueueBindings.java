@@ -1,0 +1,96 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.route.Router;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bindings of one queue, filed in the router.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class QueueBindings {
+
+    private static final int MAX_PATTERNS = 1_000;
+
+    private final Router router;
+    private final String queue;
+    private final Map<TopicPattern, BindingInterest> byPattern = new LinkedHashMap<>();
+
+    QueueBindings(Router router, String queue) {
+        this.router = router;
+        this.queue = queue;
+    }
+
+    /** Binds, in place of earlier bindings of the same patterns; all or nothing. */
+    public synchronized void bind(QueueBinding binding) {
+        if (binding.patterns().isEmpty()) {
+            throw MpregRequestException.field("patterns", "there must be at least one");
+        }
+        if (binding.weight() < 1) {
+            throw MpregRequestException.field(
+                    "weight", "it must be at least 1, was " + binding.weight());
+        }
+        List<TopicPattern> patterns = binding.patterns().stream().map(TopicPattern::of).toList();
+        long more = patterns.stream().distinct().filter(p -> !byPattern.containsKey(p)).count();
+        if (byPattern.size() + more > MAX_PATTERNS) {
+            throw MpregLimitException.of(
+                    "queue '" + queue + "' is bound to " + MAX_PATTERNS + " patterns, the most",
+                    MAX_PATTERNS);
+        }
+        for (TopicPattern pattern : patterns) {
+            BindingInterest next =
+                    new BindingInterest(
+                            queue,
+                            pattern.value(),
+                            binding.priority(),
+                            binding.weight(),
+                            binding.enabled());
+            BindingInterest before = byPattern.put(pattern, next);
+            if (next.equals(before)) {
+                byPattern.put(pattern, before);
+                continue;
+            }
+            // The new one comes first, so that there is no moment without any.
+            router.add(pattern, next);
+            unregister(pattern, before);
+        }
+    }
+
+    /** Takes bindings back, all of them if no pattern is given; returns how many there were. */
+    public synchronized int unbind(Collection<TopicPattern> patterns) {
+        List<TopicPattern> which =
+                patterns.isEmpty()
+                        ? new ArrayList<>(byPattern.keySet())
+                        : patterns.stream().distinct().toList();
+        int removed = 0;
+        for (TopicPattern pattern : which) {
+            BindingInterest before = byPattern.remove(pattern);
+            unregister(pattern, before);
+            removed += before == null ? 0 : 1;
+        }
+        return removed;
+    }
+
+    void clear() {
+        unbind(List.of());
+    }
+
+    synchronized List<QueueBinding> all() {
+        return byPattern.values().stream().map(BindingInterest::stored).toList();
+    }
+
+    private void unregister(TopicPattern pattern, @Nullable BindingInterest binding) {
+        if (binding != null) {
+            router.remove(pattern, binding);
+        }
+    }
+}

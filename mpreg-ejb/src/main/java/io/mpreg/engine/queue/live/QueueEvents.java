@@ -1,0 +1,248 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Priority;
+import io.mpreg.api.Ulid;
+import io.mpreg.engine.monitor.Event;
+import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.route.ControlView;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.Payloads;
+import io.mpreg.wire.json.Json;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the monitor and, where somebody listens, the control plane what happens to messages.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; never called under a lock.
+ */
+public final class QueueEvents {
+
+    /** For an event that has no place in the order yet. */
+    static final long NO_SEQUENCE = -1;
+
+    private final QueueContext hub;
+    private final Monitor monitor;
+    private final Provenance provenance;
+    private final LongAdder acknowledged = new LongAdder();
+
+    QueueEvents(QueueContext hub, Monitor monitor) {
+        this.hub = hub;
+        this.monitor = monitor;
+        this.provenance = Provenance.local(MpregSystem.QUEUE, hub.node.cluster());
+        monitor.counts(MpregSystem.QUEUE, acknowledged::sum);
+    }
+
+    static String correlation(StoredMessage message) {
+        return correlation(message.content(), message.head().id()).toString();
+    }
+
+    /** The correlation id of a message, whose text it is. */
+    public static Object correlation(MessageContent content, Ulid id) {
+        String given = content.headers().values().get(Headers.CORRELATION_ID);
+        return given != null ? given : id;
+    }
+
+    /**
+     * Takes a place in the order of events for what has just happened; may be called under a lock,
+     * so that what follows from it gets a later one.
+     */
+    public long reserve() {
+        return monitor.reserve(MpregSystem.QUEUE, 1);
+    }
+
+    void enqueued(QueueTopics topics, StoredMessage message) {
+        Ulid id = message.head().id();
+        record("queue.enqueued", id, message.content(), 0, true, topics.details);
+        publish(topics, topics.enqueued, id, message.content(), 0, Map.of());
+    }
+
+    /**
+     * A delivery was made.
+     *
+     * @param waited how long a consumer that was ready had to wait for it, in milliseconds;
+     *     negative if none was
+     */
+    void delivered(
+            QueueTopics topics, LocalDelivery delivery, MessageContent content, long waited) {
+        long latency = waited < 0 ? 0 : Math.max(1, waited * QueueContext.NANOS_PER_MILLI);
+        Map<String, String> details = delivery.consumer.details;
+        record("queue.delivered", delivery.messageId(), content, latency, true, details);
+        publish(topics, topics.processing, delivery, content, details);
+    }
+
+    /**
+     * A delivery was acknowledged.
+     *
+     * @param now the time of the clock, in nanoseconds
+     */
+    void acknowledged(
+            QueueTopics topics, LocalDelivery delivery, MessageContent content, long now) {
+        long latency = Math.max(1, now - delivery.handedAt);
+        Map<String, String> details = delivery.consumer.details;
+        if (monitor.watches(MpregSystem.QUEUE)) {
+            // What a consumer took says nothing about how the queue does: it is shown, not
+            // measured.
+            acknowledged.increment();
+            monitor.remember(
+                    event(
+                            "queue.acknowledged",
+                            delivery.messageId(),
+                            content,
+                            latency,
+                            true,
+                            details),
+                    hub.millis());
+        }
+        publish(topics, topics.completed, delivery, content, details);
+    }
+
+    /** A delivery was returned without having failed. */
+    void returned(QueueTopics topics, LocalDelivery delivery, MessageContent content, long place) {
+        record("queue.requeued", delivery.messageId(), content, 0, true, topics.details, place);
+    }
+
+    /** A delivery failed, and there will be another one. */
+    void requeued(
+            QueueTopics topics,
+            LocalDelivery delivery,
+            MessageContent content,
+            String error,
+            long place) {
+        Map<String, String> details = Map.of("queue", topics.queue, "error", error);
+        record("queue.requeued", delivery.messageId(), content, 0, false, details, place);
+    }
+
+    /** Tells the control plane that a delivery failed. */
+    void failed(QueueTopics topics, LocalDelivery delivery, MessageContent content, String error) {
+        publish(topics, topics.failed, delivery, content, Map.of("error", error));
+    }
+
+    void deadLettered(
+            QueueTopics topics,
+            Ulid id,
+            MessageContent content,
+            DeadLetterCause burial,
+            long place) {
+        Map<String, String> details =
+                Map.of(
+                        "queue",
+                        topics.queue,
+                        "reason",
+                        burial.reason(),
+                        "error",
+                        burial.lastError());
+        record("queue.dead_lettered", id, content, 0, false, details, place);
+        publish(topics, topics.dlq, id, content, burial.attempts(), details);
+    }
+
+    private void record(
+            String type,
+            Ulid id,
+            MessageContent content,
+            long latency,
+            boolean success,
+            Map<String, String> details) {
+        record(type, id, content, latency, success, details, NO_SEQUENCE);
+    }
+
+    private void record(
+            String type,
+            Ulid id,
+            MessageContent content,
+            long latency,
+            boolean success,
+            Map<String, String> details,
+            long place) {
+        if (!monitor.watches(MpregSystem.QUEUE)) {
+            return;
+        }
+        Event event = event(type, id, content, latency, success, details);
+        if (place < 0) {
+            monitor.record(event);
+        } else {
+            monitor.place(place, event, hub.millis());
+            monitor.countAll(new Event[] {event}, 1);
+        }
+    }
+
+    private static Event event(
+            String type,
+            Ulid id,
+            MessageContent content,
+            long latency,
+            boolean success,
+            Map<String, String> details) {
+        return new Event(
+                id,
+                correlation(content, id),
+                type,
+                MpregSystem.QUEUE,
+                null,
+                topic(content),
+                latency,
+                success,
+                details);
+    }
+
+    private void publish(
+            QueueTopics topics,
+            TopicName topic,
+            LocalDelivery delivery,
+            MessageContent content,
+            Map<String, String> facts) {
+        publish(topics, topic, delivery.messageId(), content, delivery.attempt(), facts);
+    }
+
+    private void publish(
+            QueueTopics topics,
+            TopicName topic,
+            Ulid id,
+            MessageContent content,
+            int attempt,
+            Map<String, String> facts) {
+        if (!hub.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+            return;
+        }
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("queue", topics.queue);
+        body.put("messageId", id.toString());
+        body.put("topic", content.topic().orElse(null));
+        body.put("payload", Payloads.toFrame(content.payload()));
+        body.put("headers", content.headers().values());
+        if (attempt > 0) {
+            body.put("attempt", attempt);
+        }
+        body.put("node", hub.node.node());
+        facts.forEach(body::putIfAbsent);
+        hub.router.dispatch(
+                new UnifiedMessage(
+                        hub.ulids.next(),
+                        topic,
+                        MessageKind.CONTROL,
+                        Guarantee.FIRE_AND_FORGET,
+                        Priority.NORMAL,
+                        io.mpreg.api.Payload.json(Json.write(body)),
+                        ControlView.headers(
+                                correlation(content, id).toString(),
+                                content.headers().principal().orElse("")),
+                        provenance,
+                        hub.millis(),
+                        UnifiedMessage.NO_DEADLINE));
+    }
+
+    private static @Nullable TopicName topic(MessageContent content) {
+        return content.topic().isPresent() ? TopicName.of(content.topic().get()) : null;
+    }
+}

@@ -1,0 +1,175 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.state.RedeliveryPolicy;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Settles the deliveries of a queue.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class Settlements {
+
+    private final LiveQueue queue;
+    private final QueueContext hub;
+
+    Settlements(LiveQueue queue) {
+        this.queue = queue;
+        this.hub = queue.hub();
+    }
+
+    CompletableFuture<Boolean> acknowledge(LocalDelivery delivery) {
+        prepare(delivery);
+        PendingSettlement settling = new PendingSettlement();
+        long now = hub.platform.clock().nanos();
+        boolean done =
+                queue.with(
+                        settling,
+                        (stock, after) -> {
+                            if (!delivery.isSettleable() || !stock.close(delivery, after)) {
+                                return false;
+                            }
+                            stock.acknowledged(delivery, now, after);
+                            return true;
+                        });
+        if (!done) {
+            return CompletableFuture.completedFuture(false);
+        }
+        queue.rate().count();
+        if (delivery.isLoaded()) {
+            hub.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
+        }
+        return settling.outcome;
+    }
+
+    /* Whoever listens to what is completed gets its payload, which the store is about to forget. */
+    private void prepare(LocalDelivery delivery) {
+        if (delivery.isBare()
+                && hub.router.reachesAnyone(queue.topics().completed, MessageKind.CONTROL)) {
+            delivery.reload();
+        }
+    }
+
+    /**
+     * Acknowledges several at once.
+     *
+     * @param done gets the places of those that were not settled before
+     * @param first the place of the first one
+     * @return completes when all of them are as safe as the queue says
+     */
+    public CompletableFuture<Boolean> acknowledge(
+            List<LocalDelivery> deliveries, BitSet done, int first) {
+        for (int i = 0; i < deliveries.size(); i++) {
+            prepare(deliveries.get(i));
+        }
+        PendingSettlement settling = new PendingSettlement();
+        long now = hub.platform.clock().nanos();
+        queue.with(
+                settling,
+                (stock, after) -> {
+                    for (int i = 0; i < deliveries.size(); i++) {
+                        LocalDelivery delivery = deliveries.get(i);
+                        if (delivery.isSettleable() && stock.close(delivery, after)) {
+                            stock.acknowledged(delivery, now, after);
+                            done.set(first + i);
+                        }
+                    }
+                    return true;
+                });
+        for (int i = 0; i < deliveries.size(); i++) {
+            LocalDelivery delivery = deliveries.get(i);
+            if (done.get(first + i)) {
+                queue.rate().count();
+                if (delivery.isLoaded()) {
+                    hub.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
+                }
+            }
+        }
+        return settling.outcome;
+    }
+
+    CompletableFuture<Boolean> refuse(LocalDelivery delivery, Refusal refusal) {
+        String error = refusal.reason();
+        boolean last = refusal.action() == Refusal.Action.DEAD_LETTER;
+        long delay = Deadlines.millis(QueueArguments.notNegative("delayMs", refusal.delay()));
+        boolean release = refusal.action() == Refusal.Action.RELEASE;
+        if ((last || release) && delay > 0) {
+            throw MpregRequestException.field(
+                    "delayMs", "a message does not wait with the action " + refusal.action());
+        }
+        if (release) {
+            return CompletableFuture.completedFuture(queue.giveBack(delivery));
+        }
+        // A delay counts also where the action does not ask for one.
+        boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
+        long wait = delayed ? delay : -1;
+        String why =
+                last
+                        ? error.isEmpty() ? "refused" : error
+                        : new RedeliveryPolicy(hub, queue.settings()).exhausted(error);
+        return fail(delivery, error, wait, last, why);
+    }
+
+    /** A message cannot be read by its consumer: it would fail every time. */
+    void unreadable(LocalDelivery delivery, String error) {
+        fail(delivery, error, -1, true, "not readable: " + error);
+    }
+
+    private CompletableFuture<Boolean> fail(
+            LocalDelivery delivery, String error, long wait, boolean last, String why) {
+        PendingSettlement settling = new PendingSettlement();
+        boolean done =
+                queue.with(
+                        settling,
+                        (stock, after) -> {
+                            if (!delivery.isSettleable() || !stock.close(delivery, after)) {
+                                return false;
+                            }
+                            stock.failed(delivery, error, wait, last, why, after);
+                            return true;
+                        });
+        return done ? settling.outcome : CompletableFuture.completedFuture(false);
+    }
+
+    CompletableFuture<Boolean> extend(LocalDelivery delivery, Duration time) {
+        if (time.isNegative()) {
+            throw MpregRequestException.field("ms", "it must not be negative, was " + time);
+        }
+        return CompletableFuture.completedFuture(
+                queue.with(
+                        (s, after) -> {
+                            if (!delivery.isSettleable() || delivery.settled) {
+                                return false;
+                            }
+                            long until = Deadlines.after(hub.now(), time);
+                            s.timeouts.extend(delivery, until);
+                            s.alarm.fireBy(until);
+                            return true;
+                        }));
+    }
+
+    /** Learns whether a settlement is as safe as the queue says. */
+    private static final class PendingSettlement implements QueueStore.Progress {
+        final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+
+        @Override
+        public void reached(long ref, Durability level) {
+            outcome.complete(true);
+        }
+
+        @Override
+        public void failed(MpregException reason) {
+            outcome.completeExceptionally(reason);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Queues. */
+@NullMarked
+package io.mpreg.engine.queue.spi;
+
+import org.jspecify.annotations.NullMarked;

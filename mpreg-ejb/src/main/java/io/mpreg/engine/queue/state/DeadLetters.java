@@ -1,0 +1,87 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of a queue that could not be delivered. Guarded by the queue's lock. */
+public final class DeadLetters {
+
+    private final Map<Key, Dead> letters = new LinkedHashMap<>(0);
+    private final int most;
+    private long numbers;
+
+    DeadLetters(int most) {
+        this.most = most;
+    }
+
+    int size() {
+        return letters.size();
+    }
+
+    /**
+     * Keeps one more.
+     *
+     * @return the oldest one, which has to go for it
+     */
+    @Nullable Dead add(Copy entry, DeadLetterCause burial) {
+        Dead dead = new Dead(entry, burial, numbers++);
+        letters.put(Key.of(entry), dead);
+        if (letters.size() <= most) {
+            return null;
+        }
+        Dead oldest = letters.values().iterator().next();
+        letters.remove(Key.of(oldest.copy));
+        return oldest;
+    }
+
+    /** Lets go of one; false if it is not here any more. */
+    public boolean remove(Dead dead) {
+        return letters.remove(Key.of(dead.copy), dead);
+    }
+
+    /** Puts one back that was removed. */
+    public void restore(Dead dead) {
+        letters.put(Key.of(dead.copy), dead);
+    }
+
+    /** The next ones of that kind behind a number, in their order. */
+    public List<Dead> after(long number, Predicate<Dead> wanted, int limit) {
+        return letters.values().stream()
+                .filter(dead -> dead.number > number && wanted.test(dead))
+                .sorted(Comparator.comparingLong(Dead::number))
+                .limit(limit)
+                .toList();
+    }
+
+    public List<Dead> select(Predicate<Dead> wanted, int limit) {
+        List<Dead> chosen = new ArrayList<>();
+        for (Dead dead : letters.values()) {
+            if (chosen.size() >= limit) {
+                break;
+            }
+            if (wanted.test(dead)) {
+                chosen.add(dead);
+            }
+        }
+        return chosen;
+    }
+
+    /**
+     * One of them.
+     *
+     * @param number its place in the order in which they died
+     */
+    public record Dead(Copy copy, DeadLetterCause cause, long number) {}
+
+    private record Key(long ref, int group) {
+        static Key of(Copy entry) {
+            return new Key(entry.ref, entry.group);
+        }
+    }
+}

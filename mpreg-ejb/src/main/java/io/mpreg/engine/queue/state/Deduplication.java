@@ -1,0 +1,195 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.live.PendingSend;
+import io.mpreg.engine.queue.spi.ContentFingerprint;
+import io.mpreg.engine.queue.spi.DedupeKey;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.time.Deadlines;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers what a queue has taken, to know it when it comes again. Guarded by the queue's lock.
+ *
+ * <p>At most {@link #MAX_KEYS} are remembered beyond those that are in the queue; the oldest are
+ * forgotten first.
+ */
+public final class Deduplication {
+
+    static final int MAX_KEYS = 100_000;
+
+    private final Dedupe dedupe;
+    private final long window;
+    private final Map<DedupeKey, Mark> recent = new LinkedHashMap<>(0);
+    private final Map<DedupeKey, PendingSend.First> pinned = new HashMap<>(0);
+
+    /** The fingerprints that are remembered, by the ids of the messages: no entry has its own. */
+    private final Map<Ulid, DedupeKey> prints = new HashMap<>(0);
+
+    Deduplication(QueueSettings settings) {
+        this.dedupe = settings.dedupe();
+        this.window = Deadlines.millis(settings.dedupeWindow());
+    }
+
+    /** By what a message is known; more than one key if it is known by each of them. */
+    public List<DedupeKey> keys(DeliveryTerms terms, Ulid id, MessageContent content) {
+        if (dedupe == Dedupe.FINGERPRINT) {
+            return keys(terms, id, ContentFingerprint.of(content));
+        }
+        return keys(terms, id, (DedupeKey) null);
+    }
+
+    private List<DedupeKey> keys(DeliveryTerms terms, Ulid id, @Nullable DedupeKey print) {
+        boolean exact = terms.guarantee() == Guarantee.EXACTLY_ONCE;
+        if (!exact && dedupe == Dedupe.OFF) {
+            return List.of();
+        }
+        List<DedupeKey> keys = new ArrayList<>(2);
+        if (print != null) {
+            keys.add(print);
+        }
+        if (exact) {
+            keys.add(new DedupeKey.MessageId(id));
+        }
+        if (dedupe == Dedupe.ID || exact && terms.dedupeId().isPresent()) {
+            keys.add(new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString)));
+        }
+        return keys;
+    }
+
+    /** The keys by which a message is known as long as it is in the queue, however long that is. */
+    public List<DedupeKey> lasting(DeliveryTerms terms, Ulid id) {
+        return terms.guarantee() == Guarantee.EXACTLY_ONCE
+                ? keys(terms, id, (DedupeKey) null)
+                : List.of();
+    }
+
+    /** The send that brought one of these first, if it is remembered. */
+    public PendingSend.@Nullable First find(List<DedupeKey> keys, long now) {
+        forget(now);
+        for (DedupeKey key : keys) {
+            PendingSend.First held = pinned.get(key);
+            if (held != null) {
+                return held;
+            }
+            Mark mark = recent.get(key);
+            if (mark != null && mark.until > now) {
+                return mark.first;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Remembers a send.
+     *
+     * @param keys by what; for the window
+     * @param lasting those of them that last until the message is released
+     */
+    public void add(
+            List<DedupeKey> keys, List<DedupeKey> lasting, PendingSend.First first, long now) {
+        // Another message may have one of them meanwhile where this one was a dead letter.
+        lasting.forEach(key -> pinned.putIfAbsent(key, first));
+        for (DedupeKey key : keys) {
+            if (!lasting.contains(key)) {
+                add(key, first, Deadlines.after(now, window), now);
+            }
+        }
+    }
+
+    /** Remembers it until then. */
+    public void add(DedupeKey key, PendingSend.First first, long until, long now) {
+        Mark before = recent.remove(key);
+        if (before != null) {
+            prints.remove(before.first.id(), key);
+        }
+        recent.put(key, new Mark(first, Math.min(until, Deadlines.after(now, window))));
+        if (key.kind() == DedupeKey.Kind.FINGERPRINT) {
+            prints.put(first.id(), key);
+        }
+        forget(now);
+    }
+
+    /** Remembers a message that was acknowledged for the window from now on. */
+    void release(DeliveryTerms terms, Ulid id, long now) {
+        for (DedupeKey key : lasting(terms, id)) {
+            if (unpin(key, id)) {
+                add(key, PendingSend.First.known(id), Deadlines.after(now, window), now);
+            }
+        }
+    }
+
+    /** Does not remember a message any more that has left without having been acknowledged. */
+    void remove(DeliveryTerms terms, Ulid id) {
+        lasting(terms, id).forEach(key -> unpin(key, id));
+    }
+
+    private boolean unpin(DedupeKey key, Ulid id) {
+        PendingSend.First held = pinned.get(key);
+        return held != null && held.id().equals(id) && pinned.remove(key, held);
+    }
+
+    /** Does not remember a send any more. */
+    public void remove(List<DedupeKey> keys, PendingSend.First first) {
+        for (DedupeKey key : keys) {
+            unpin(key, first.id());
+            Mark mark = recent.get(key);
+            if (mark != null && mark.first.id().equals(first.id())) {
+                recent.remove(key);
+                prints.remove(first.id(), key);
+            }
+        }
+    }
+
+    /**
+     * What has to be stored so that a message that is done is known after a restart.
+     *
+     * @param queue the number of the queue
+     * @param now the time in queues
+     * @param millis the same time since 1970
+     */
+    List<StoredMark> marks(int queue, Copy entry, long now, long millis) {
+        if (dedupe == Dedupe.OFF && entry.terms.guarantee() != Guarantee.EXACTLY_ONCE) {
+            return List.of();
+        }
+        Ulid id = entry.id();
+        List<StoredMark> marks = new ArrayList<>(2);
+        for (DedupeKey key : keys(entry.terms, id, prints.get(id))) {
+            Mark mark = recent.get(key);
+            if (mark != null && mark.first.id().equals(id) && mark.until > now) {
+                long until = Deadlines.after(millis, Deadlines.after(mark.until, -now));
+                marks.add(new StoredMark(queue, key, id, until));
+            }
+        }
+        return marks;
+    }
+
+    int size() {
+        return recent.size() + pinned.size();
+    }
+
+    private void forget(long now) {
+        Iterator<Map.Entry<DedupeKey, Mark>> marks = recent.entrySet().iterator();
+        while (marks.hasNext()) {
+            Map.Entry<DedupeKey, Mark> oldest = marks.next();
+            if (recent.size() <= MAX_KEYS && oldest.getValue().until > now) {
+                return;
+            }
+            marks.remove();
+            prints.remove(oldest.getValue().first.id(), oldest.getKey());
+        }
+    }
+
+    private record Mark(PendingSend.First first, long until) {}
+}

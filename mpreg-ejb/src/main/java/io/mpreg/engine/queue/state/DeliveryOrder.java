@@ -1,0 +1,96 @@
+package io.mpreg.engine.queue.state;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Entries that can be delivered, in the order of the queue's type. */
+abstract sealed class DeliveryOrder {
+
+    static DeliveryOrder of(boolean byPriority) {
+        return byPriority ? new ByPriority() : new ByOrder();
+    }
+
+    abstract void insert(Copy entry);
+
+    /** The first one, which leaves. */
+    abstract @Nullable Copy poll();
+
+    /** Shows them in the order of delivery, the gone ones as well, until the sink has enough. */
+    abstract boolean forEach(Predicate<Copy> sink);
+
+    /** Shows those behind a place in the order of delivery, until the sink has enough. */
+    abstract void after(BrowsePosition place, Predicate<Copy> sink);
+
+    /** In the order of their arrival. */
+    private static final class ByOrder extends DeliveryOrder {
+        private final CopyRing ring = new CopyRing();
+
+        @Override
+        void insert(Copy entry) {
+            ring.insert(entry);
+        }
+
+        @Override
+        @Nullable Copy poll() {
+            return ring.poll();
+        }
+
+        @Override
+        boolean forEach(Predicate<Copy> sink) {
+            return ring.forEach(sink);
+        }
+
+        @Override
+        void after(BrowsePosition place, Predicate<Copy> sink) {
+            ring.after(place.order(), sink);
+        }
+    }
+
+    /** Higher priority first. */
+    private static final class ByPriority extends DeliveryOrder {
+        private final TreeMap<Integer, CopyRing> rings = new TreeMap<>(Comparator.reverseOrder());
+
+        @Override
+        void insert(Copy entry) {
+            rings.computeIfAbsent(entry.terms.priority(), p -> new CopyRing()).insert(entry);
+        }
+
+        @Override
+        @Nullable Copy poll() {
+            var first = rings.firstEntry();
+            if (first == null) {
+                return null;
+            }
+            Copy entry = first.getValue().poll();
+            if (first.getValue().size() == 0) {
+                rings.remove(first.getKey());
+            }
+            return entry;
+        }
+
+        @Override
+        boolean forEach(Predicate<Copy> sink) {
+            for (CopyRing ring : rings.values()) {
+                if (!ring.forEach(sink)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        @Override
+        void after(BrowsePosition place, Predicate<Copy> sink) {
+            boolean[] more = {true};
+            Predicate<Copy> noting = entry -> more[0] = sink.test(entry);
+            for (Map.Entry<Integer, CopyRing> ring : rings.entrySet()) {
+                if (ring.getKey() <= place.rank() && more[0]) {
+                    ring.getValue()
+                            .after(ring.getKey() == place.rank() ? place.order() : -1, noting);
+                }
+            }
+        }
+    }
+}
