@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Says in a sentence why a request got nothing, in place of the server's error pages, which show
- * names of Java exceptions.
+ * Explains an HTTP error in one sentence. It replaces the server's error pages, which show Java
+ * exception names.
  */
 public class ErrorServlet extends HttpServlet {
 
@@ -19,10 +19,10 @@ public class ErrorServlet extends HttpServlet {
     protected void service(HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Object code = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
-        // Who asks for this page itself asks for something that there is not.
+        // A direct request for the error page gets 404.
         int status = code instanceof Integer known ? known : HttpServletResponse.SC_NOT_FOUND;
         if (status == HttpServletResponse.SC_FORBIDDEN) {
-            // WildFly says so of a folder without a page.
+            // WildFly answers 403 for a folder without an index page.
             status = HttpServletResponse.SC_NOT_FOUND;
         }
         response.setStatus(status);

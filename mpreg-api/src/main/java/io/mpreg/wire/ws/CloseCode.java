@@ -29,7 +29,7 @@ public final class CloseCode {
 
     private CloseCode() {}
 
-    /** True for a code that a closing frame may carry. */
+    /** Returns whether a close frame may carry the code. */
     public static boolean isSendable(int code) {
         return code >= NORMAL && code <= UNSUPPORTED
                 || code >= INVALID_TEXT && code <= LAST_ASSIGNED

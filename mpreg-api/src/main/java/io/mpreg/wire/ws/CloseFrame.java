@@ -41,12 +41,12 @@ public record CloseFrame(int code, String reason) {
         }
     }
 
-    /** The code for the answer to this frame. */
+    /** Returns the code with which to answer this frame. */
     public int answerCode() {
         return code == CloseCode.NO_STATUS ? CloseCode.NORMAL : code;
     }
 
-    /** The payload; a reason that is too long is cut. */
+    /** Encodes the payload, truncating a long reason. */
     public byte[] encode() {
         if (code == CloseCode.NO_STATUS) {
             return new byte[0];
@@ -58,7 +58,7 @@ public record CloseFrame(int code, String reason) {
                 .array();
     }
 
-    /** A reason cut between two characters to the 123 bytes that a closing frame has room for. */
+    /** Truncates a reason at a character boundary to the 123 bytes that fit in a close frame. */
     public static String fitted(String reason) {
         byte[] utf8 = reason.getBytes(StandardCharsets.UTF_8);
         if (utf8.length <= MAX_REASON) {

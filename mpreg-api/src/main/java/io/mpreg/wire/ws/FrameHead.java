@@ -6,10 +6,9 @@ package io.mpreg.wire.ws;
  */
 public final class FrameHead {
 
-    /** The most bytes of a head. */
     public static final int MAX_BYTES = 14;
 
-    /** The most bytes of a control frame's payload. */
+    /** Maximum payload bytes of a control frame. */
     public static final int MAX_CONTROL = 125;
 
     static final int FINAL = 0x80;
@@ -25,20 +24,20 @@ public final class FrameHead {
 
     private FrameHead() {}
 
-    /** The head of a server's frame that is a whole message. */
+    /** Returns the head of an unfragmented server frame. */
     public static byte[] of(int opcode, int payload) {
         byte[] head = new byte[2 + lengthBytes(payload)];
         put(head, head.length, opcode, payload, 0);
         return head;
     }
 
-    /** The number of bytes in the head of a server's frame. */
+    /** Returns the length of the head of a server frame. */
     public static int bytes(int payload) {
         return 2 + lengthBytes(payload);
     }
 
     /**
-     * Writes the head of a server's frame that is a whole message.
+     * Writes the head of an unfragmented server frame.
      *
      * @param end the index where the payload begins
      * @return the index of the first byte
@@ -64,7 +63,9 @@ public final class FrameHead {
         return payload < TWO_BYTES ? 0 : payload < 1 << Short.SIZE ? Short.BYTES : Long.BYTES;
     }
 
-    /* The number of bytes in a head, by its second byte. */
+    /*
+     * Derives the length of a head from its second byte.
+     */
     static int bytes(byte second) {
         int length = second & LENGTH;
         int more = length < TWO_BYTES ? 0 : length == TWO_BYTES ? Short.BYTES : Long.BYTES;

@@ -27,21 +27,21 @@ public final class FrameHeadDecoder {
         this.masked = masked;
     }
 
-    /** A decoder for what clients send. */
+    /** Creates a decoder for frames from a client. */
     public static FrameHeadDecoder ofClient() {
         return new FrameHeadDecoder(true);
     }
 
-    /** A decoder for what servers send. */
+    /** Creates a decoder for frames from a server. */
     public static FrameHeadDecoder ofServer() {
         return new FrameHeadDecoder(false);
     }
 
     /**
-     * Takes the bytes that the head lacks, as far as they are there.
+     * Consumes bytes until the head is complete or the input ends.
      *
-     * @return the index behind them
-     * @throws ProtocolViolation if no such frame may come
+     * @return the index of the first unconsumed byte
+     * @throws ProtocolViolation if the frame is not allowed
      */
     public int take(byte[] bytes, int from, int to) throws ProtocolViolation {
         int at = from;
@@ -64,27 +64,27 @@ public final class FrameHeadDecoder {
         return complete;
     }
 
-    /** True while the end of a frame, or of a message, is still to come. */
+    /** Returns whether a frame or a fragmented message is incomplete. */
     public boolean isWithinMessage() {
         return size > 0 || fragmented;
     }
 
-    /** One of {@link Opcode}. */
+    /** Returns the frame's {@link Opcode}. */
     public int opcode() {
         return opcode;
     }
 
-    /** True for the last frame of a message. */
+    /** Returns whether this is the last frame of its message. */
     public boolean isLast() {
         return last;
     }
 
-    /** The number of bytes in the payload. */
+    /** Returns the payload length in bytes. */
     public long payload() {
         return payload;
     }
 
-    /** The key for {@link Mask}; 0 in a server's frame. */
+    /** Returns the key for {@link Mask}, or 0 for a server frame. */
     public int key() {
         return key;
     }

@@ -28,7 +28,7 @@ public final class Mask {
         }
     }
 
-    /** The key for the rest of a payload, after some of its bytes. */
+    /** Returns the key rotated for an offset into the payload. */
     public static int keyAfter(int key, long bytes) {
         return Integer.rotateRight(key, Byte.SIZE * (int) (bytes & 3));
     }

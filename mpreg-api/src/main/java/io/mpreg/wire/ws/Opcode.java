@@ -12,7 +12,7 @@ public final class Opcode {
 
     private Opcode() {}
 
-    /** True for pings, pongs and closing frames, which may stand between the parts of a message. */
+    /** Returns whether the opcode is ping, pong or close. These may occur between fragments. */
     public static boolean isControl(int opcode) {
         return opcode >= CLOSE;
     }

@@ -9,15 +9,12 @@ public final class ProtocolViolation extends IOException {
 
     private final int closeCode;
 
-    /**
-     * @param closeCode one of {@link CloseCode}
-     */
+    /** Creates a violation with its {@link CloseCode}. */
     public ProtocolViolation(int closeCode, String reason) {
         super(reason);
         this.closeCode = closeCode;
     }
 
-    /** The code to close the connection with. */
     public int closeCode() {
         return closeCode;
     }

@@ -13,15 +13,18 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says goodbye to clients as soon as the server takes no more requests. Open Liberty waits up to
- * half a minute for connections before it stops applications, and then cuts them; its management
- * bean for endpoints shows at once that it has begun to.
+ * Closes client connections as soon as the server stops accepting requests. Open Liberty waits up
+ * to 30 s for connections and cuts them before it stops applications, but its endpoint MBean shows
+ * the shutdown immediately.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class EndpointWatch implements AutoCloseable {
 
-    /** Without connections to wait for, the server cuts others about a second after it began. */
+    /**
+     * Poll interval. With no upgraded connections to wait for, Liberty cuts its own WebSockets
+     * after about a second.
+     */
     static final Duration INTERVAL = Duration.ofMillis(200);
 
     private static final Logger LOG = System.getLogger(EndpointWatch.class.getName());
@@ -39,7 +42,7 @@ public final class EndpointWatch implements AutoCloseable {
         schedule();
     }
 
-    /** Watches the endpoints of this server; null if it has no such bean, and needs none. */
+    /** Starts watching, or returns null if the server has no such MBean and needs no watch. */
     public static @Nullable EndpointWatch of(Sessions sessions, Timers timers) {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         try {

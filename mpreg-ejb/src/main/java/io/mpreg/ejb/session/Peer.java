@@ -4,12 +4,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Who is at the other end of a connection.
+ * The client at the other end of a connection.
  *
- * @param address where the connection comes from, for people
- * @param subprotocol the protocol that was agreed on
- * @param principal the name of the authenticated user; empty for nobody
- * @param roles the roles of that user
+ * @param address the remote address, for display
+ * @param subprotocol the negotiated subprotocol
+ * @param principal the authenticated user's name; empty if anonymous
+ * @param roles the user's roles
  */
 public record Peer(String address, String subprotocol, String principal, Set<String> roles) {
 

@@ -11,8 +11,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets connections in while there is a node to take them. Only the opening of a session goes
- * through this bean; what it hands out are plain objects.
+ * Accepts connections while the node is running. Only opening a session goes through this bean; the
+ * session itself is a plain object.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -22,13 +22,13 @@ public class SessionAcceptor implements SessionPort {
     private volatile SocketSettings settings = SocketSettings.defaults();
     private volatile @Nullable Sessions sessions;
 
-    /** Opens the door: the node is ready. */
+    /** Starts accepting connections. */
     public void open(Sessions to, SocketSettings how) {
         settings = how;
         sessions = to;
     }
 
-    /** Shuts the door: the node is about to stop. Sessions that are open stay so. */
+    /** Stops accepting connections. Existing sessions stay open. */
     public void shut() {
         sessions = null;
     }

@@ -4,13 +4,12 @@ import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 
 /**
- * Where connections come in; injected into endpoints.
+ * The service with which endpoints open sessions.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public interface SessionPort {
 
-    /** How endpoints are to treat their connections. */
     SocketSettings settings();
 
     /**

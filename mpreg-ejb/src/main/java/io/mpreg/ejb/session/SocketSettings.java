@@ -5,15 +5,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * How endpoints treat their connections.
+ * Settings of the WebSocket endpoint.
  *
- * @param maxFrame the most bytes that a frame may have; longer ones are left out
- * @param sendTimeout how long one send may take; beyond, a connection is dead
- * @param origins origins besides the server's own whose pages may connect, such as {@code
- *     https://shop.example}; {@code *} for all
+ * @param maxFrame maximum bytes of a frame; longer frames are skipped
+ * @param sendTimeout time after which a stalled send fails the connection
+ * @param origins allowed browser origins besides the server's own, such as {@code
+ *     https://shop.example}; {@code *} allows all
  * @param secured whether only authenticated users may connect
- * @param streams whether connections of the compact form use the server's streams, where it has
- *     them, instead of its WebSockets
+ * @param streams whether to use Open Liberty's upgraded streams instead of its WebSockets
  */
 public record SocketSettings(
         int maxFrame, Duration sendTimeout, Set<String> origins, boolean secured, boolean streams) {
@@ -23,7 +22,6 @@ public record SocketSettings(
         origins = Set.copyOf(origins);
     }
 
-    /** 24 MiB frames, 10 s a send, own origin only, for everybody, over WebSockets. */
     public static SocketSettings defaults() {
         return new SocketSettings(24 << 20, Duration.ofSeconds(10), Set.of(), false, false);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues tickets while there is a node.
+ * Issues tickets while the node is running.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -18,12 +18,12 @@ public class TicketIssuer implements TicketPort {
 
     private volatile @Nullable Tickets<User> tickets;
 
-    /** The node is ready. */
+    /** Starts issuing tickets. */
     public void open(Tickets<User> from) {
         tickets = from;
     }
 
-    /** The node is about to stop; what was issued is worth nothing any more. */
+    /** Stops issuing tickets and invalidates the unused ones. */
     public void shut() {
         tickets = null;
     }

@@ -4,23 +4,22 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Where pages get what they show when they connect; injected into what answers them.
+ * The service for single-use tickets, with which browsers authenticate a connection.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public interface TicketPort {
 
     /**
-     * A new ticket for one connection of that user.
+     * Issues a ticket for one connection of the user.
      *
-     * @throws io.mpreg.api.MpregLimitException if too many are unused
+     * @throws io.mpreg.api.MpregLimitException if too many tickets are unused
      * @throws io.mpreg.api.MpregUnavailableException if the node is starting or stopping
      */
     String issue(User user);
 
-    /** How long a ticket is good for. */
     Duration lifetime();
 
-    /** Uses a ticket; empty if it is none, was used before or has expired. */
+    /** Redeems a ticket. Returns empty if it is unknown, used or expired. */
     Optional<User> redeem(String ticket);
 }

@@ -8,14 +8,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody whom the container has authenticated.
+ * A user as authenticated by the container.
  *
- * @param name empty for nobody
- * @param roles the roles of that user
+ * @param name the user's name; empty if anonymous
+ * @param roles the user's roles
  */
 public record User(String name, Set<String> roles) {
 
-    /** Somebody who has not shown who they are. */
     public static final User ANONYMOUS = new User("", Set.of());
 
     public User {
@@ -23,7 +22,6 @@ public record User(String name, Set<String> roles) {
         roles = Set.copyOf(roles);
     }
 
-    /** Whether it is nobody. */
     public boolean isAnonymous() {
         return name.isEmpty();
     }

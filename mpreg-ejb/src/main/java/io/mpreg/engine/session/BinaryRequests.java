@@ -27,16 +27,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what comes to a session in compact form.
+ * Decodes and dispatches the binary requests of a session.
  *
- * <p><b>Threads.</b> As the session's frames.
+ * <p><b>Threads.</b> One frame at a time.
  */
 final class BinaryRequests {
 
-    /** What stands around a payload. */
+    /** Allowance for the fields around a payload. */
     private static final int ENVELOPE_BYTES = 64 << 10;
 
-    /** How many long messages of the greatest length may be under way at a time. */
+    /** Reassembly capacity, in messages of maximum length. */
     private static final int MAX_ASSEMBLIES = 4;
 
     private final SessionCore session;
@@ -45,7 +45,7 @@ final class BinaryRequests {
     private final InputMemory held;
     private @Nullable Assembly parts;
 
-    /** Made with the first frame; safe for use by any number of threads. */
+    /** Created for the first frame. Thread-safe. */
     private volatile @Nullable Texts texts;
 
     BinaryRequests(SessionCore session, SessionHandlers handlers, JsonRequests json) {
@@ -56,10 +56,10 @@ final class BinaryRequests {
     }
 
     /**
-     * Takes a frame. A message that cannot be read is refused by itself.
+     * Handles a frame. An unreadable message is refused without affecting the others.
      *
-     * @throws BinaryException if nobody knows where the next message begins; what came before that
-     *     is done
+     * @throws BinaryException if the next message boundary is unknown; earlier messages have been
+     *     handled
      */
     void decode(byte[] frame) {
         BinaryReader in = new BinaryReader(frame, texts());
@@ -187,22 +187,24 @@ final class BinaryRequests {
         return !session.admission().refuseIfBreakerOpen(number, op, rule);
     }
 
-    /** Refuses what a frame asked of which there is only the beginning. */
-    void skipped(byte[] beginning, MpregException why) {
+    /** Refuses the first request of a skipped frame. */
+    void skipped(byte[] prefix, MpregException why) {
         try {
-            byte[] first = Arrays.copyOfRange(beginning, 1, Math.max(1, beginning.length));
+            byte[] first = Arrays.copyOfRange(prefix, 1, Math.max(1, prefix.length));
             refuse(PartForm.head(first), why);
         } catch (BinaryException e) {
             session.sendError(why, "");
         }
     }
 
-    /** Gives back the memory of messages that are not whole. */
+    /** Releases the memory of incomplete messages. */
     void close() {
         held.close();
     }
 
-    /* The last part of a message brings it. */
+    /*
+     * Collects a part, and handles the message once it is complete.
+     */
     private void part(PartForm.Part part) {
         if (part.first()
                 && part.total() <= maxMessageBytes()
@@ -250,7 +252,9 @@ final class BinaryRequests {
         decode(whole);
     }
 
-    /* Who waits for a reply to the message gets one. */
+    /*
+     * Sends the failure to the party that waits for this message's outcome.
+     */
     private void refuse(PartForm.Head head, MpregException failure) {
         switch (head.type()) {
             case MessageType.PUBLISH -> refuse(head.number(), "publish", failure);

@@ -3,7 +3,7 @@ package io.mpreg.engine.session;
 import io.mpreg.engine.memory.MemoryAccount;
 
 /**
- * The memory of messages of one session that are not whole yet.
+ * A memory reservation for the incomplete input of one session.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -20,9 +20,9 @@ final class InputMemory {
     }
 
     /**
-     * Notes how many bytes there are.
+     * Resizes the reservation.
      *
-     * @return false if the node has no memory for them; as many as before are booked then
+     * @return false if the node is short of memory; the reservation is then unchanged
      */
     synchronized boolean reserve(long bytes) {
         if (closed || bytes > booked && !account.reserve(bytes - booked)) {
@@ -35,7 +35,7 @@ final class InputMemory {
         return true;
     }
 
-    /** Gives all back, and takes nothing more. */
+    /** Releases the reservation and refuses further ones. */
     synchronized void close() {
         reserve(0);
         closed = true;

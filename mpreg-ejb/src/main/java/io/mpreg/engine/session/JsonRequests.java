@@ -16,17 +16,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what comes to a session as objects of JSON.
+ * Decodes and dispatches the JSON requests of a session.
  *
- * <p><b>Threads.</b> As the session's frames.
+ * <p><b>Threads.</b> One frame at a time.
  */
 final class JsonRequests {
 
-    /** Fields that are passed on as the bytes they came as. */
+    /** Fields that are passed on as raw bytes. */
     private static final Set<String> RAW =
             Set.of("payload", "value", "expected", "member", "commands");
 
-    /** Where the ids of a frame are looked for that is left out. */
+    /** Bytes of a skipped frame that are searched for request ids. */
     private static final int PREFIX_BYTES = 4 << 10;
 
     private final SessionCore session;
@@ -39,7 +39,7 @@ final class JsonRequests {
         this.operations = operations;
     }
 
-    /** Takes an object, or an array of them. */
+    /** Handles a request or an array of requests. */
     void decode(byte[] utf8) {
         Object tree;
         try {
@@ -63,11 +63,11 @@ final class JsonRequests {
         }
     }
 
-    /** Refuses what a frame asked of which there is only the beginning. */
-    void skipped(byte[] beginning, MpregException why) {
-        int start = Math.min(beginning.length, PREFIX_BYTES);
+    /** Refuses the requests whose ids appear in the prefix of a skipped frame. */
+    void skipped(byte[] prefix, MpregException why) {
+        int start = Math.min(prefix.length, PREFIX_BYTES);
         boolean any = false;
-        for (byte[] piece : JsonPieces.of(Arrays.copyOf(beginning, start))) {
+        for (byte[] piece : JsonPieces.of(Arrays.copyOf(prefix, start))) {
             Optional<String> id =
                     JsonPieces.text(piece, "id")
                             .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
@@ -81,7 +81,9 @@ final class JsonRequests {
         }
     }
 
-    /* One of those among which one cannot be read; whether it was a request. */
+    /*
+     * Handles one element of a batch that failed to parse. Returns whether it was a request.
+     */
     private boolean decodeAlone(byte[] utf8) {
         try {
             return dispatch(Json.parse(utf8, RAW));
@@ -98,7 +100,9 @@ final class JsonRequests {
         }
     }
 
-    /* Whether it was a request. */
+    /*
+     * Returns whether the value was a request.
+     */
     private boolean dispatch(@Nullable Object tree) {
         if (!(tree instanceof Map<?, ?> object)) {
             session.sendError(

@@ -50,7 +50,6 @@ final class OperationTable {
 
     private final Map<String, Entry> entries = new HashMap<>();
 
-    /** All there are. */
     static OperationTable all() {
         OperationTable all = new OperationTable();
         SessionOperations.operations(all.on(Function.identity()));
@@ -68,10 +67,10 @@ final class OperationTable {
     }
 
     /**
-     * An operation.
+     * A registered operation.
      *
-     * @param mayBlock whether it may wait for something, or takes long
-     * @param rule what it needs while the breaker is open
+     * @param mayBlock whether it must run on a worker
+     * @param rule its treatment while the breaker is open
      */
     record Entry(
             ProtocolOperation<SessionHandlers> operation, boolean mayBlock, BreakerRule rule) {}

@@ -9,7 +9,7 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets payloads through as they are, which is what sessions want; JSON trees become payloads.
+ * The codec of sessions. It passes payloads through unchanged and encodes JSON trees.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -21,7 +21,7 @@ public final class PayloadCodec implements ValueCodec {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the one type that there is
+    @SuppressWarnings("unchecked") // T is Payload, as checked below
     public <T> @Nullable T decode(Payload payload, Type type) {
         if (type == Payload.class) {
             return (T) payload;

@@ -120,18 +120,18 @@ public final class Session implements FrameReceiver {
                 });
     }
 
-    /** The reason why a frame of that length was left out. */
+    /** Builds the error for a skipped frame of the given length. */
     private MpregException refusal(long bytes) {
-        int most = host.settings().maxFrame();
-        return bytes > most
+        int limit = host.settings().maxFrame();
+        return bytes > limit
                 ? MpregException.of(
                         ErrorCode.PAYLOAD_TOO_LARGE,
                         "the frame has "
                                 + bytes
                                 + " bytes, the node takes at most "
-                                + most
+                                + limit
                                 + " (mpreg.transport.max-frame)",
-                        Map.of("limit", most, "bytes", bytes))
+                        Map.of("limit", limit, "bytes", bytes))
                 : host.memory().refusal("the frame");
     }
 

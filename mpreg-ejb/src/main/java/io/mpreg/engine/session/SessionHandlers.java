@@ -8,7 +8,8 @@ import io.mpreg.engine.session.topic.TopicOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a session, each made when it is first needed: an idle session has none.
+ * The stateful operation handlers of a session. Each is created on first use, so an idle session
+ * has none.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Greetings, and signs of life. */
+/** The operations {@code hello}, {@code ping} and {@code credit}. */
 final class SessionOperations {
 
     private SessionOperations() {}

@@ -133,19 +133,18 @@ public final class Sessions implements AutoCloseable {
     }
 
     /**
-     * The same executor, whose tasks gather what they send to sessions: it leaves when a task is
-     * done, or fills a frame. For tasks that never wait.
+     * Wraps an executor so that a task's output to sessions is flushed when the task ends or a
+     * frame is full. The tasks must not block.
      */
     public Executor gathering(Executor executor) {
         return task -> executor.execute(() -> host.cork().during(task));
     }
 
-    /** How many sessions are open. */
     public int size() {
         return open.size();
     }
 
-    /** Says goodbye to clients over connections; applications in the same process stay. */
+    /** Closes the sessions of remote clients. In-process bridges stay open. */
     public void closeRemote(String reason) {
         for (SessionCore session : open) {
             if (session.caller().origin() == Caller.Origin.REMOTE) {

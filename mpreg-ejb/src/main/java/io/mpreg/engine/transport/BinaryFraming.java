@@ -6,10 +6,9 @@ import io.mpreg.wire.bin.PackForm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compact messages one behind the other. */
+/** Encodes a frame as a sequence of binary messages. */
 final class BinaryFraming implements Framing {
 
-    /** A buffer that grew beyond this is not kept. */
     private static final int MAX_RETAINED_BYTES = 128 << 10;
 
     private @Nullable BinaryWriter buffer;
@@ -20,7 +19,7 @@ final class BinaryFraming implements Framing {
         configure = other;
     }
 
-    /** Packs the last message of a frame, which begins there, if it is long enough. */
+    /** Compresses the last message, which starts at {@code begin}, if it is long enough. */
     static void pack(BinaryWriter out, int begin, int packFrom) {
         if (out.size() - begin < packFrom || out.array()[begin] == MessageType.PART) {
             return;
@@ -35,18 +34,18 @@ final class BinaryFraming implements Framing {
     @Override
     public byte[] frame(List<Outgoing> messages) {
         BinaryWriter out = buffer == null ? new BinaryWriter() : buffer;
-        PeerCapabilities as = configure;
+        PeerCapabilities capabilities = configure;
         out.clear();
-        // A packed message is read by itself.
-        out.refers(as.refers() && !as.packs());
+        // A compressed message is decoded alone, so it cannot refer to its predecessor.
+        out.refers(capabilities.refers() && !capabilities.packs());
         for (int i = 0; i < messages.size(); i++) {
             int begin = out.size();
             messages.get(i).write(out);
-            pack(out, begin, as.packFrom());
+            pack(out, begin, capabilities.packFrom());
         }
         byte[] frame = out.toBytes();
         buffer = out.size() <= MAX_RETAINED_BYTES ? out : null;
-        // Holds on to none of the messages.
+        // Drop the writer's references to the messages.
         out.clear();
         return frame;
     }

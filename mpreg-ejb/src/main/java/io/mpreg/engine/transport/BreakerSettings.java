@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * When a circuit breaker opens and closes.
+ * The thresholds of a circuit breaker.
  *
- * @param failures how many failures in a row open it
- * @param ratio the share of failures within a window that opens it, 0 to 1
- * @param volume how many operations a window must have for the share to count
- * @param window how long a window is
- * @param delay how long it stays open before probes are let through
- * @param probes how many probes may be under way at a time
- * @param successes how many successful probes in a row close it
+ * @param failures number of consecutive failures that open the breaker
+ * @param ratio failure ratio within a window that opens the breaker, 0 to 1
+ * @param volume minimum operations per window for the ratio to apply
+ * @param window length of a window
+ * @param delay time from opening until the first probes
+ * @param probes maximum probes in flight
+ * @param successes number of consecutive successful probes that close the breaker
  */
 public record BreakerSettings(
         int failures,
@@ -34,7 +34,6 @@ public record BreakerSettings(
         }
     }
 
-    /** 5 in a row, or half of at least 20 in 10 s; open for 60 s; 3 probes, 3 successes. */
     public static BreakerSettings defaults() {
         return new BreakerSettings(
                 5, 0.5, 20, Duration.ofSeconds(10), Duration.ofSeconds(60), 3, 3);

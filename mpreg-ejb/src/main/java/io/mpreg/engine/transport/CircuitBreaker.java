@@ -6,33 +6,33 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps requests from a peer that fails them anyway. Closed, it lets all through and counts
- * failures; open, none; after a delay it lets a few probes through, whose successes close it and
- * whose first failure opens it again.
+ * Refuses requests that would probably fail. A closed breaker admits requests and counts failures;
+ * an open one refuses them. After a delay it admits a few probes: enough successes close it, and
+ * one failure opens it again.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads, without a lock.
  */
 public final class CircuitBreaker {
 
-    /** What a breaker does with requests. */
+    /** The modes of a breaker. */
     public enum Mode {
-        /** Lets them through. */
+        /** Admits all requests. */
         CLOSED,
-        /** Refuses them. */
+        /** Refuses all requests. */
         OPEN,
-        /** Lets a few through, to see. */
+        /** Admits a few probes. */
         HALF_OPEN
     }
 
     /**
-     * One moment of a breaker.
+     * An immutable state of the breaker.
      *
-     * @param since when the mode, or the window in it, began
-     * @param forced whether an operator has opened it, so that time does not close it
-     * @param row failures in a row while closed, successes in a row while half open
-     * @param total operations of the window
-     * @param failed failures of the window
-     * @param probing probes under way
+     * @param since start of the mode or of its current window
+     * @param forced whether an operator opened the breaker, so that it stays open
+     * @param row consecutive failures while closed, or successes while half open
+     * @param total operations in the window
+     * @param failed failures in the window
+     * @param probing probes in flight
      */
     private record State(
             Mode mode, long since, boolean forced, int row, int total, int failed, int probing) {
@@ -46,7 +46,7 @@ public final class CircuitBreaker {
         }
     }
 
-    /** How long a request is refused while others try. */
+    /** Retry delay while probes are in flight. */
     private static final long PROBING_NANOS = 1_000_000_000L;
 
     private final BreakerSettings settings;
@@ -59,17 +59,16 @@ public final class CircuitBreaker {
         this.state = new AtomicReference<>(State.closed(clock.nanos()));
     }
 
-    /** What it does with requests now. */
     public Mode mode() {
         return aged(state.get(), clock.nanos()).mode();
     }
 
-    /** Whether it lets everything through; costs no look at the clock. */
+    /** Returns whether the breaker is closed, without reading the clock. */
     public boolean isClosed() {
         return state.get().mode() == Mode.CLOSED;
     }
 
-    /** When a request that it has refused may be repeated; at least a millisecond. */
+    /** Returns the retry delay for a refused request, at least one millisecond. */
     public Duration retryAfter() {
         long now = clock.nanos();
         State current = aged(state.get(), now);
@@ -80,14 +79,14 @@ public final class CircuitBreaker {
         return Duration.ofNanos(Math.max(left + 999_999, 1_000_000));
     }
 
-    /** Whether an operator has opened it, so that time does not close it. */
+    /** Returns whether an operator opened the breaker, so that it stays open until reset. */
     public boolean isForced() {
         return state.get().forced();
     }
 
     /**
-     * Asks whether a request may go out. If so, {@link #succeeded}, {@link #failed} or {@link
-     * #ignored} must be told how it went.
+     * Returns whether a request is admitted. If so, the caller must report its outcome with {@link
+     * #succeeded}, {@link #failed} or {@link #ignored}.
      */
     public boolean allows() {
         if (isClosed()) {
@@ -118,13 +117,14 @@ public final class CircuitBreaker {
         }
     }
 
-    /** Whether a success would change more than the counts of a window without failures. */
+    /**
+     * Returns whether the breaker is not closed or has recent failures, so that successes matter.
+     */
     boolean isDisturbed() {
         State now = state.get();
         return now.mode() != Mode.CLOSED || now.row() > 0 || now.failed() > 0;
     }
 
-    /** A request went well. */
     public void succeeded() {
         change(
                 current ->
@@ -145,7 +145,7 @@ public final class CircuitBreaker {
                         });
     }
 
-    /** A request failed for a reason that lies in the peer or the way to it. */
+    /** Records a failure caused by the peer or the connection. */
     public void failed() {
         change(
                 current ->
@@ -156,7 +156,7 @@ public final class CircuitBreaker {
                         });
     }
 
-    /** A request ended for a reason that says nothing about the peer. */
+    /** Records an outcome that says nothing about the peer. */
     public void ignored() {
         if (isClosed()) {
             return;
@@ -175,12 +175,12 @@ public final class CircuitBreaker {
                                 : current);
     }
 
-    /** Opens it until {@link #reset}. */
+    /** Opens the breaker until {@link #reset}. */
     public void forceOpen() {
         change(current -> State.open(clock.nanos(), true));
     }
 
-    /** Closes it and forgets all failures. */
+    /** Closes the breaker and forgets all failures. */
     public void reset() {
         change(current -> State.closed(clock.nanos()));
     }
@@ -196,7 +196,9 @@ public final class CircuitBreaker {
                 : new State(Mode.CLOSED, current.since(), false, row, total, failed, 0);
     }
 
-    /* What time alone makes of a state, whenever somebody looks. */
+    /*
+     * Applies the transitions caused by elapsed time.
+     */
     private State aged(State before, long now) {
         long stretch =
                 before.mode() == Mode.CLOSED
@@ -210,7 +212,7 @@ public final class CircuitBreaker {
         return switch (before.mode()) {
             case CLOSED -> new State(Mode.CLOSED, since, false, before.row(), 0, 0, 0);
             case OPEN -> new State(Mode.HALF_OPEN, since, false, 0, 0, 0, 0);
-            // A probe that never told how it went must not keep the others out for good.
+            // A probe that never reports must not block other probes forever.
             case HALF_OPEN -> new State(Mode.HALF_OPEN, since, false, before.row(), 0, 0, 0);
         };
     }

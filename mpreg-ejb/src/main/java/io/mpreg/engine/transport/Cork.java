@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds back what a thread sends while it handles a frame, so that it leaves together: a frame of
- * many requests is answered by few frames, not by as many as it has requests.
+ * Holds back a thread's output while it handles a frame, so that many requests are answered in few
+ * frames.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; each has its own.
+ * <p><b>Threads.</b> Safe for use by any number of threads; the state is per thread.
  */
 public final class Cork {
 
@@ -25,17 +25,16 @@ public final class Cork {
     }
 
     /**
-     * Takes a message for an outbox, which sends it now, or at the end of the action that this
-     * thread runs.
+     * Sends a message now, or at the end of this thread's action.
      *
-     * @return false if there is no room for it; nothing is taken then
+     * @return false if the outbox has no room for the message
      */
-    public boolean offer(Outbox outbox, Outgoing message, boolean first) {
+    public boolean offer(Outbox outbox, Outgoing message, boolean urgent) {
         List<Outbox> mine = held.current();
         if (mine == null) {
-            return outbox.offer(message, first);
+            return outbox.offer(message, urgent);
         }
-        boolean taken = outbox.hold(message, first);
+        boolean taken = outbox.hold(message, urgent);
         remember(mine, outbox);
         return taken;
     }
@@ -50,7 +49,7 @@ public final class Cork {
         }
     }
 
-    /** Flushes now what this thread has held back. */
+    /** Flushes this thread's held output now. */
     public void release() {
         List<Outbox> mine = held.current();
         if (mine != null) {
@@ -59,7 +58,7 @@ public final class Cork {
         }
     }
 
-    /** Whether this thread holds back what it sends. */
+    /** Returns whether this thread's output is being held back. */
     public boolean isActive() {
         return held.current() != null;
     }

@@ -13,40 +13,36 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was asked of other sides and how it ended: the open ones, and a ring of the last that ended.
- * What is never answered expires and counts as a failure.
+ * Tracks requests sent to peers, and keeps a ring of recent outcomes. An unanswered request expires
+ * and counts as a failure.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads, without a lock.
  *
- * @param <K> what tells one from another
+ * @param <K> the request id
  */
 public final class CorrelationTracker<K> {
 
-    /** How something ended. */
+    /** The outcome of a request. */
     public enum Outcome {
-        /** It was answered. */
+        /** The peer replied with a result. */
         ANSWERED,
-        /** It was answered with an error. */
+        /** The peer replied with an error. */
         FAILED,
-        /** The caller gave up before an answer came. */
+        /** The caller gave up before the reply. */
         CANCELLED,
-        /** The connection was lost before an answer came. */
+        /** The connection was lost before the reply. */
         LOST,
-        /** No answer came in its time. */
+        /** The reply did not arrive in time. */
         EXPIRED
     }
 
     /**
-     * Something that ended.
+     * A finished request.
      *
-     * @param id the correlation
-     * @param latencyNanos how long it took
-     * @param outcome how it ended
-     * @param <K> what tells one from another
+     * @param <K> the request id
      */
     public record Ended<K>(K id, long latencyNanos, Outcome outcome) {}
 
-    /** Something that is open. */
     private record Open<K>(long started, Consumer<Ended<K>> listener) {}
 
     private final Clock clock;
@@ -57,8 +53,10 @@ public final class CorrelationTracker<K> {
     private final LongAdder[] counts = new LongAdder[Outcome.values().length];
 
     /**
-     * @param remembered how many that ended are remembered
-     * @param expiry after how long an open one counts as expired
+     * Creates a tracker.
+     *
+     * @param remembered capacity of the history
+     * @param expiry timeout of open requests
      */
     public CorrelationTracker(Clock clock, int remembered, Duration expiry) {
         this.clock = clock;
@@ -69,12 +67,12 @@ public final class CorrelationTracker<K> {
         }
     }
 
-    /** Something is asked; the listener learns how it ends. */
+    /** Registers a request and the listener for its outcome. */
     public void started(K id, Consumer<Ended<K>> listener) {
         open.put(id, new Open<>(clock.nanos(), listener));
     }
 
-    /** It has ended; what is not open is ignored. */
+    /** Records an outcome. Ignores requests that are not open. */
     public void ended(K id, Outcome outcome) {
         Open<K> known = open.remove(id);
         if (known != null) {
@@ -82,7 +80,7 @@ public final class CorrelationTracker<K> {
         }
     }
 
-    /** Expires what is open for too long; called from time to time. */
+    /** Expires overdue requests. Must be called periodically. */
     public void sweep() {
         long now = clock.nanos();
         open.forEach(
@@ -101,17 +99,17 @@ public final class CorrelationTracker<K> {
         known.listener().accept(ended);
     }
 
-    /** How many are open. */
+    /** Returns the number of open requests. */
     public int open() {
         return open.size();
     }
 
-    /** How many ended so. */
+    /** Returns the number of requests with the given outcome. */
     public long count(Outcome outcome) {
         return counts[outcome.ordinal()].sum();
     }
 
-    /** The last that ended, the oldest first. */
+    /** Returns the recent outcomes, oldest first. */
     public List<Ended<K>> history() {
         List<Ended<K>> all = new ArrayList<>();
         long end = cursor.get();

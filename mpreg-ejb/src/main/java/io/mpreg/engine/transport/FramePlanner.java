@@ -81,19 +81,19 @@ final class FramePlanner {
     }
 
     /**
-     * Joins a publication to a waiting push or queues a new push; returns false if that is too
-     * much.
+     * Joins a publication to a waiting push or queues a new push. Returns false if there is no
+     * room.
      */
     boolean addPublication(Recipient to, UnifiedMessage message, boolean replayed) {
         if (to.isJoinable() && !replayed && join(to, message)) {
             return true;
         }
         long position = pushes.tail();
-        RecipientList audience =
+        RecipientList recipients =
                 pushes.get(position - 1) instanceof Push last && last.recipients().startsWith(to)
                         ? last.recipients()
                         : new RecipientList(to);
-        if (!add(new Push(audience, message, replayed), false)) {
+        if (!add(new Push(recipients, message, replayed), false)) {
             return false;
         }
         to.lastPosition = position;

@@ -16,19 +16,15 @@ public interface Framing {
      */
     byte[] frame(List<Outgoing> messages);
 
-    /**
-     * Makes use of what the other end can undo from now on, where there is a way to.
-     *
-     * @param as may be told by another thread
-     */
-    default void configure(PeerCapabilities as) {}
+    /** Applies the peer's capabilities to later frames. May be called from any thread. */
+    default void configure(PeerCapabilities capabilities) {}
 
-    /** Frames of {@code mpreg.v1.json}: an object, or an array of several. */
+    /** Creates the framing of {@code mpreg.v1.json}. */
     static Framing json() {
         return new JsonFraming();
     }
 
-    /** Frames of {@code mpreg.v1.bin}. */
+    /** Creates the framing of {@code mpreg.v1.bin}. */
     static Framing binary() {
         return new BinaryFraming();
     }

@@ -1,15 +1,15 @@
 package io.mpreg.engine.transport;
 
 /**
- * How a connection did in the last minutes.
+ * A snapshot of a connection's recent health.
  *
- * @param operations how many there were
- * @param successRate the share that went well, 0 to 1; 1 without operations
- * @param averageMs the mean latency in milliseconds
- * @param p95Ms the latency that 95 of 100 stayed below, within a quarter
- * @param p99Ms the latency that 99 of 100 stayed below, within a quarter
- * @param stability 1 - coefficient of variation of the latency, 0 to 1
- * @param trend where it goes
+ * @param operations number of operations
+ * @param successRate share of successes, 0 to 1; 1 without operations
+ * @param averageMs mean latency
+ * @param p95Ms 95th percentile of latency, accurate to 25 percent
+ * @param p99Ms 99th percentile of latency, accurate to 25 percent
+ * @param stability 1 minus the latency's coefficient of variation, 0 to 1
+ * @param trend direction of change
  */
 public record HealthReading(
         long operations,
@@ -20,7 +20,7 @@ public record HealthReading(
         double stability,
         HealthTrend trend) {
 
-    /** How a connection is. */
+    /** The health categories. */
     public enum Verdict {
         /** A score of at least 0.8. */
         HEALTHY,
@@ -30,14 +30,14 @@ public record HealthReading(
         FAILED
     }
 
-    /** Nothing happened. */
+    /** The reading of an idle connection. */
     static final HealthReading NOTHING = new HealthReading(0, 1, 0, 0, 0, 1, HealthTrend.STABLE);
 
     private static final double SUCCESS_WEIGHT = 0.4;
     private static final double TREND_WEIGHT = 0.2;
     private static final double STABILITY_WEIGHT = 0.1;
 
-    /** The health as one number from 0 to 1; 1 without operations. */
+    /** Returns a score from 0 to 1. An idle connection scores 1. */
     public double score() {
         if (operations == 0) {
             return 1;
@@ -48,7 +48,6 @@ public record HealthReading(
                 + STABILITY_WEIGHT * stability;
     }
 
-    /** The health in a word. */
     public Verdict verdict() {
         double shown = score() + 1e-9;
         if (shown >= 0.8) {

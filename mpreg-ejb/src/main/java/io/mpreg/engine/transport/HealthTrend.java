@@ -1,10 +1,10 @@
 package io.mpreg.engine.transport;
 
-/** Where the health of a connection goes. */
+/** The direction in which a connection's health changes. */
 public enum HealthTrend {
     IMPROVING,
     STABLE,
     DEGRADING,
-    /** Most of what was asked lately failed. */
+    /** At least half of the recent requests failed. */
     CRITICAL
 }

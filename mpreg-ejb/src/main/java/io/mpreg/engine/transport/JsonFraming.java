@@ -4,10 +4,9 @@ import io.mpreg.wire.json.JsonWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A lone object as it is, several as an array. */
+/** Encodes one message as a JSON object, and several as an array. */
 final class JsonFraming implements Framing {
 
-    /** A buffer that grew beyond this is not kept. */
     private static final int MAX_RETAINED_BYTES = 128 << 10;
 
     private @Nullable JsonWriter buffer;

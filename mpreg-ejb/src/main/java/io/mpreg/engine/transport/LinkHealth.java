@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the requests of one connection, or of all, go: what happened in the last five minutes, and a
- * breaker. What never was used takes next to no memory.
+ * Request statistics of the last five minutes and a circuit breaker, for one connection or for all.
+ * An unused instance takes almost no memory.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads, without a lock.
  */
@@ -19,7 +19,7 @@ public final class LinkHealth {
     private static final long SLICE_NANOS = 30_000_000_000L;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /** Four steps for each doubling, from a microsecond on. */
+    /** Latency buckets: four per doubling, starting at one microsecond. */
     private static final int BUCKETS = 112;
 
     private final Clock clock;
@@ -35,7 +35,9 @@ public final class LinkHealth {
         this.breaker = new CircuitBreaker(breaking, clock);
     }
 
-    /** Whether an error tells of trouble, rather than of a request that cannot be carried out. */
+    /**
+     * Returns whether an error is a fault of the node or the connection rather than of the request.
+     */
     public static boolean isFault(ErrorCode code) {
         return switch (code) {
             case INTERNAL,
@@ -50,26 +52,26 @@ public final class LinkHealth {
         };
     }
 
-    /** Whether an error tells that the node itself fails, whatever is asked of it. */
+    /** Returns whether an error means that the node fails regardless of the request. */
     public static boolean isFailureOfNode(ErrorCode code) {
-        // A full disk is none: consuming, which makes room, has to go on.
+        // A full disk does not count: consuming frees space and must continue.
         return switch (code) {
             case INTERNAL, UNAVAILABLE, STORAGE, STORAGE_CORRUPT, STORAGE_LOCKED -> true;
             default -> false;
         };
     }
 
-    /** Something has ended at that time of the clock which says nothing to the breaker. */
+    /** Records an outcome in the statistics only. */
     public void recordWithoutBreaker(boolean good, long nanos, long now) {
         slice(now / SLICE_NANOS).add(1, good, nanos);
     }
 
-    /** A request has ended. */
+    /** Records a request that has just ended. */
     public void completed(boolean good, long nanos) {
         completed(good, nanos, clock.nanos());
     }
 
-    /** A request has ended, at that time of the clock. */
+    /** Records a request that ended at {@code now} on the monotonic clock. */
     public void completed(boolean good, long nanos, long now) {
         slice(now / SLICE_NANOS).add(1, good, nanos);
         if (!good) {
@@ -79,7 +81,7 @@ public final class LinkHealth {
         }
     }
 
-    /** So many requests have ended well at that time of the clock, each after so long. */
+    /** Records several successful requests with the same latency. */
     public void completed(int count, long nanos, long now) {
         slice(now / SLICE_NANOS).add(count, true, nanos);
         for (int i = 0; i < count && breaker.isDisturbed(); i++) {
@@ -93,17 +95,16 @@ public final class LinkHealth {
         }
     }
 
-    /** Whether the breaker is open: nothing but failures of late. */
+    /** Returns whether the breaker is open. */
     public boolean isBroken() {
         return breaker.mode() == CircuitBreaker.Mode.OPEN;
     }
 
-    /** The breaker itself. */
     public CircuitBreaker breaker() {
         return breaker;
     }
 
-    /** How it went in the last five minutes. */
+    /** Summarizes the last five minutes. */
     public HealthReading read() {
         long now = clock.nanos() / SLICE_NANOS;
         Sum all = new Sum();
@@ -158,7 +159,7 @@ public final class LinkHealth {
         }
     }
 
-    /** What happened in one stretch of time. */
+    /** The statistics of one time slice. */
     private static final class Slice {
 
         private final long number;
@@ -191,13 +192,13 @@ public final class LinkHealth {
         return Math.min(BUCKETS - 1, (exponent - 2) * 4 + step);
     }
 
-    /** The microseconds below which everything in a bucket lies. */
+    /** Returns the exclusive upper bound of a bucket in microseconds. */
     static long bound(int bucket) {
         int exponent = bucket / 4 + 2;
         return (4L + bucket % 4 + 1 << exponent - 2) - 4;
     }
 
-    /** What happened in several stretches together. */
+    /** The sum of several slices. */
     private static final class Sum {
 
         private final long[] buckets = new long[BUCKETS];

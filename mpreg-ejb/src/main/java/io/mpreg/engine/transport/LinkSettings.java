@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How connections are watched.
+ * Settings for tracking the health of connections.
  *
- * @param breaker when the breaker of a connection opens and closes
- * @param remembered how many requests to the other side are remembered after they ended
- * @param expiry after how long one without an answer counts as failed
- * @param sweep how often those are looked for
+ * @param breaker thresholds of each connection's breaker
+ * @param remembered number of finished requests to peers that are kept
+ * @param expiry time after which an unanswered request counts as failed
+ * @param sweep interval between checks for expired requests
  */
 public record LinkSettings(
         BreakerSettings breaker, int remembered, Duration expiry, Duration sweep) {
@@ -23,7 +23,6 @@ public record LinkSettings(
         }
     }
 
-    /** The defaults of the breaker; 10 000 remembered, 30 s, looked for every 60 s. */
     public static LinkSettings defaults() {
         return new LinkSettings(
                 BreakerSettings.defaults(), 10_000, Duration.ofSeconds(30), Duration.ofSeconds(60));

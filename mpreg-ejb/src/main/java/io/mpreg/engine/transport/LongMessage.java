@@ -6,10 +6,10 @@ import io.mpreg.wire.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that is sent in parts. It is written out when its first part is; each writing of this
- * is the next part.
+ * A message that is sent in parts. The first write encodes the whole message, and each write emits
+ * the next part.
  *
- * <p><b>Threads.</b> As what it sends; {@link #isFinished} by any thread.
+ * <p><b>Threads.</b> Used by the sending thread; {@link #isFinished} by any thread.
  */
 final class LongMessage implements Outgoing {
 
@@ -22,9 +22,7 @@ final class LongMessage implements Outgoing {
     private volatile boolean over;
     private boolean completed;
 
-    /**
-     * @param packFrom from how many bytes on it is packed
-     */
+    /** Wraps a message, which is compressed if it has at least {@code packFrom} bytes. */
     LongMessage(Outgoing message, long transfer, int packFrom) {
         this.packFrom = packFrom;
         this.message = message;
@@ -32,17 +30,16 @@ final class LongMessage implements Outgoing {
         this.size = message.size();
     }
 
-    /** About how many bytes it takes altogether. */
+    /** Returns the estimated size of the whole message. */
     int whole() {
         return size;
     }
 
-    /** Whether there are no more parts. */
     boolean isFinished() {
         return over;
     }
 
-    /** That of a part. */
+    /** Returns the size of one part. */
     @Override
     public int size() {
         return PartForm.MOST;
@@ -50,7 +47,7 @@ final class LongMessage implements Outgoing {
 
     @Override
     public boolean isWanted() {
-        // Who has got a part gets the others.
+        // Once the first part is sent, the others must follow.
         if (whole == null && !message.isWanted()) {
             over = true;
         }

@@ -10,19 +10,18 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * What waits for the one send that a connection takes at a time. A lone message leaves at once;
- * what came while a send was under way, or was held back by its sender, leaves as one frame.
+ * The send loop of a connection, with one frame in flight at a time. A lone message leaves
+ * immediately. Messages that arrive during a send, or are held back, wait in the {@link
+ * FramePlanner}.
  *
- * <p>Two classes of traffic: replies and control go first, pushes get at least a quarter of each
- * frame. Bounded in messages and bytes over both: who offers to a full outbox is told so and ends
- * the connection, because nothing that was promised may be lost silently. To keep it from getting
- * there is the task of those who push: {@link Outgoing#completed} tells them when there is room
- * again.
+ * <p>The outbox is bounded in messages and bytes. If it refuses a message, the owner ends the
+ * connection, because nothing may be lost silently. Sources of pushes avoid this by pacing
+ * themselves with {@link Outgoing#completed}.
  *
- * <p><b>Failure.</b> Whatever a message or the connection throws while a frame is written or sent,
- * the outbox closes and reports it, so that its owner ends the connection.
+ * <p><b>Failure.</b> If encoding or sending throws, the outbox closes and notifies its owner.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Messages are written by whoever sends.
+ * <p><b>Threads.</b> Safe for use by any number of threads. The sending thread encodes the
+ * messages, outside the lock.
  */
 public final class Outbox {
 
@@ -38,7 +37,7 @@ public final class Outbox {
     private final FramePlanner planner;
     private final OutboxMemory memory;
 
-    /** The bytes of the frame under way, apart from those of a message in parts. */
+    /** Size of the frame in flight, not counting a part of a long message. */
     private long inFlightBytes;
 
     private boolean sending;
@@ -46,9 +45,10 @@ public final class Outbox {
     private boolean closed;
 
     /**
-     * @param account where the bytes that wait are booked
-     * @param broken learns what was thrown when the outbox can send nothing more; must end the
-     *     connection
+     * Creates an outbox.
+     *
+     * @param account the memory account for waiting bytes
+     * @param onFailure receives the failure that closed the outbox, and must end the connection
      */
     public Outbox(
             OutboxSettings settings,
@@ -56,40 +56,41 @@ public final class Outbox {
             Channel channel,
             TransportCounts counts,
             MemoryAccount account,
-            Consumer<Throwable> broken) {
+            Consumer<Throwable> onFailure) {
         this.planner = new FramePlanner(settings);
         this.framing = framing;
         this.channel = channel;
         this.counts = counts;
         this.memory = new OutboxMemory(account);
-        this.onFailure = broken;
+        this.onFailure = onFailure;
     }
 
     /**
-     * Takes a message, and sends it as soon as no send is under way.
+     * Queues a message and sends it as soon as no frame is in flight.
      *
-     * @param first whether it goes before pushes
-     * @return false if there is no room for it; nothing is taken then
+     * @param urgent whether the message goes before pushes
+     * @return false if there is no room for the message
      */
-    public boolean offer(Outgoing message, boolean first) {
-        return enqueue(message, first, false);
+    public boolean offer(Outgoing message, boolean urgent) {
+        return enqueue(message, urgent, false);
     }
 
     /**
-     * Takes a message that may wait for {@link #flush}, as long as it and those before it are not
-     * worth a frame.
+     * Queues a message until {@link #flush}, or until enough messages wait for a frame.
      *
-     * @param first whether it goes before pushes
-     * @return false if there is no room for it; nothing is taken then
+     * @param urgent whether the message goes before pushes
+     * @return false if there is no room for the message
      */
-    public boolean hold(Outgoing message, boolean first) {
-        return enqueue(message, first, true);
+    public boolean hold(Outgoing message, boolean urgent) {
+        return enqueue(message, urgent, true);
     }
 
     /**
-     * Takes pushes for one receiver, which may wait for {@link #flush} until they fill a frame.
+     * Queues publications for one recipient until {@link #flush}, or until a frame is full.
      *
-     * @return false if there was no room for one of them; those behind it are not taken
+     * @param messages the publications by index; read under the lock
+     * @param replayed the number of leading publications that come from the backlog
+     * @return false if a publication did not fit; the later ones are not queued either
      */
     public boolean hold(
             Recipient to, IntFunction<UnifiedMessage> messages, int count, int replayed) {
@@ -111,12 +112,12 @@ public final class Outbox {
         return taken;
     }
 
-    private boolean enqueue(Outgoing message, boolean first, boolean corked) {
+    private boolean enqueue(Outgoing message, boolean urgent, boolean corked) {
         synchronized (lock) {
             if (closed) {
                 return true;
             }
-            if (!planner.add(message, first)) {
+            if (!planner.add(message, urgent)) {
                 return false;
             }
             memory.update(planner.bytes() + inFlightBytes);
@@ -129,7 +130,7 @@ public final class Outbox {
         return true;
     }
 
-    /** Sends what waits, unless a send is under way, which takes it along. */
+    /** Sends the waiting messages, now or after the frame in flight. */
     public void flush() {
         synchronized (lock) {
             if (sending || planner.messages() == 0) {
@@ -140,15 +141,15 @@ public final class Outbox {
         pump();
     }
 
-    /** Says what the other end can undo from now on. */
-    public void configure(PeerCapabilities as) {
+    /** Applies the peer's capabilities to later frames. */
+    public void configure(PeerCapabilities capabilities) {
         synchronized (lock) {
-            planner.configure(as);
+            planner.configure(capabilities);
         }
-        framing.configure(as);
+        framing.configure(capabilities);
     }
 
-    /** Sends a ping as soon as no send is under way. */
+    /** Sends a ping as soon as no frame is in flight. */
     public void ping() {
         synchronized (lock) {
             if (closed) {
@@ -163,21 +164,21 @@ public final class Outbox {
         pump();
     }
 
-    /** How many bytes wait. */
+    /** Returns the number of waiting bytes. */
     public long bytes() {
         synchronized (lock) {
             return planner.bytes();
         }
     }
 
-    /** How many messages wait. */
+    /** Returns the number of waiting messages. */
     public int messages() {
         synchronized (lock) {
             return planner.messages();
         }
     }
 
-    /** Forgets what waits, and takes nothing more. */
+    /** Discards all waiting and future messages. */
     public void close() {
         synchronized (lock) {
             closed = true;
@@ -195,7 +196,9 @@ public final class Outbox {
         }
     }
 
-    /* Sends as long as there is something and each send is through before its call returns. */
+    /*
+     * Sends frames until nothing waits or a send completes asynchronously.
+     */
     private void pump() {
         try {
             sendAll();
@@ -223,7 +226,9 @@ public final class Outbox {
         }
     }
 
-    /* Whether there is something to send; if not, the next one who comes sends. */
+    /*
+     * Takes the next frame, or gives up the sender's role and returns false.
+     */
     private boolean next(List<Outgoing> batch) {
         boolean ping;
         synchronized (lock) {
@@ -265,14 +270,14 @@ public final class Outbox {
         }
     }
 
-    /** One send under way. */
+    /** A frame in flight. */
     private final class Send implements Channel.Sent {
 
         private static final int CALLING = 0;
         private static final int RETURNED = 1;
         private static final int COMPLETED = 2;
 
-        /** Emptied when it is sent: containers hold the last one whom they told of a send. */
+        /** Cleared after the send, because containers retain their last callback. */
         private volatile List<Outgoing> batch;
 
         private final AtomicInteger state = new AtomicInteger(CALLING);
@@ -281,7 +286,9 @@ public final class Outbox {
             this.batch = batch;
         }
 
-        /** Whether it is through now, when its call has returned; if not, it goes on later. */
+        /**
+         * Returns whether the send has already completed. If not, its callback resumes the loop.
+         */
         boolean completedInline() {
             return !state.compareAndSet(CALLING, RETURNED);
         }

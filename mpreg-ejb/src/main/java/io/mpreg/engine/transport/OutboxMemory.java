@@ -3,8 +3,8 @@ package io.mpreg.engine.transport;
 import io.mpreg.engine.memory.MemoryAccount;
 
 /**
- * The bytes of one outbox on the memory account of all connections. They are booked in lots of 64
- * KiB, and not at all below that, since all connections share the counter of the account.
+ * Books an outbox's bytes on the memory account of all connections. It books whole chunks only,
+ * because all connections contend for the account's counter.
  *
  * <p><b>Threads.</b> Guarded by the lock of its outbox.
  */
@@ -19,7 +19,7 @@ final class OutboxMemory {
         this.account = account;
     }
 
-    /** Notes how many bytes the outbox has. */
+    /** Adjusts the booking to the outbox's current size. */
     void update(long bytes) {
         long more = bytes - booked;
         if (more > CHUNK || more < -2 * CHUNK || bytes == 0 && booked > 0) {

@@ -1,11 +1,11 @@
 package io.mpreg.engine.transport;
 
 /**
- * The bounds of an outbox.
+ * The capacity of an outbox.
  *
- * @param maxMessages how many messages may wait
- * @param maxBytes how many bytes may wait
- * @param batchBytes how many bytes of small messages go out as one frame
+ * @param maxMessages maximum number of waiting messages
+ * @param maxBytes maximum number of waiting bytes
+ * @param batchBytes size up to which small messages share a frame
  */
 public record OutboxSettings(int maxMessages, long maxBytes, int batchBytes) {
 
@@ -15,7 +15,6 @@ public record OutboxSettings(int maxMessages, long maxBytes, int batchBytes) {
         }
     }
 
-    /** 65 536 messages, 64 MiB, frames of 64 KiB. */
     public static OutboxSettings defaults() {
         return new OutboxSettings(65_536, 64L << 20, 64 << 10);
     }

@@ -4,16 +4,19 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
- * Something that waits to be sent, written when its turn comes.
+ * A message in an outbox. It is encoded only when its frame is sent.
  *
  * <p><b>Threads.</b> Called by one thread at a time.
  */
 public interface Outgoing {
 
-    /** About how many bytes it takes, waiting or written; only joining changes it. */
+    /**
+     * Returns the estimated size in bytes. Only the {@link FramePlanner} may change it while the
+     * message waits.
+     */
     int size();
 
-    /** Whether it still makes sense; what does not is left out. */
+    /** Returns whether the message should still be sent. */
     default boolean isWanted() {
         return true;
     }
@@ -21,23 +24,24 @@ public interface Outgoing {
     /** Writes one JSON object. */
     void write(JsonWriter out);
 
-    /** Writes one message of the binary protocol; the object, unless it has a compact form. */
+    /** Writes one binary message. The default wraps the JSON object. */
     default void write(BinaryWriter out) {
         out.json(this::write);
     }
 
-    /** It was handed over to the connection, or left out because nobody wanted it. */
+    /** Reports that the message was sent, or discarded as unwanted. */
     default void completed() {}
 
-    /** Whether the same ones are told when it is gone as of the one before it. */
+    /** Returns whether this message completes the same callbacks as an earlier one. */
     default boolean completesWith(Outgoing before) {
         return false;
     }
 
     /**
-     * It is gone, and so are those behind it that {@link #completesWith end like} it.
+     * Completes this message and the following ones that {@linkplain #completesWith complete with}
+     * it.
      *
-     * @param count how many they are together, at least 1
+     * @param count the number of messages, including this one
      */
     default void completed(int count) {
         completed();

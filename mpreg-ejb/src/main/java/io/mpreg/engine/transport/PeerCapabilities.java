@@ -1,19 +1,18 @@
 package io.mpreg.engine.transport;
 
 /**
- * What the other end can undo.
+ * The optional encodings that a peer can decode.
  *
- * @param parts whether it puts long messages together
- * @param refers whether it knows messages that refer to the one before them
- * @param packFrom from how many bytes on it wants messages packed
+ * @param parts whether the peer reassembles long messages
+ * @param refers whether messages may refer to their predecessor
+ * @param packFrom minimum size of messages to compress
  */
 public record PeerCapabilities(boolean parts, boolean refers, int packFrom) {
 
-    /** Of one that has not said anything. */
+    /** The capabilities of a peer that has announced none. */
     public static final PeerCapabilities NONE =
             new PeerCapabilities(false, false, Integer.MAX_VALUE);
 
-    /** Whether anything is packed. */
     boolean packs() {
         return packFrom != Integer.MAX_VALUE;
     }

@@ -13,9 +13,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * One message on its way to one subscription of a session, or several.
+ * A publication in an outbox, addressed to one or more subscriptions.
  *
- * <p><b>Threads.</b> Feeds join under the lock of the outbox; then it belongs to whoever sends it.
+ * <p><b>Threads.</b> Recipients join under the outbox lock; afterwards only the sending thread uses
+ * it.
  */
 final class Push implements Outgoing, Letter {
 
@@ -25,14 +26,12 @@ final class Push implements Outgoing, Letter {
     private int count = 1;
     private int size;
 
-    /**
-     * @param audience whose first it is for
-     */
-    Push(RecipientList audience, UnifiedMessage message, boolean replayed) {
-        this.recipients = audience;
+    /** Creates a push for the first recipient of the list. */
+    Push(RecipientList recipients, UnifiedMessage message, boolean replayed) {
+        this.recipients = recipients;
         this.message = message;
         this.replayed = replayed;
-        this.size = audience.get(0).sizeOf(message);
+        this.size = recipients.get(0).sizeOf(message);
     }
 
     UnifiedMessage message() {

@@ -7,12 +7,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recipients of a session that messages go to, in the order in which they joined. Messages one
- * behind the other mostly have the same ones: each goes to the first so many of the audience that
- * they share.
+ * The recipients of pushes, in the order of joining. Consecutive pushes usually have the same
+ * recipients, so they share one list and each stores only a length.
  *
- * <p><b>Threads.</b> It grows under the lock of the outbox. Those who go before a message's own
- * count stay what they are, so whoever sends it may read them without.
+ * <p><b>Threads.</b> The list grows under the outbox lock. Existing elements never change, so the
+ * sending thread reads them without it.
  */
 final class RecipientList {
 
@@ -21,7 +20,7 @@ final class RecipientList {
     private volatile @Nullable Recipient[] recipients = new Recipient[SPARE_CAPACITY];
     private int size;
 
-    /** The ids of the first ones, as they were last asked for; of the one who sends. */
+    /** The last result of {@link #ids(int)}. Used by the sending thread only. */
     private List<String> ids = List.of();
 
     RecipientList(Recipient first) {
@@ -34,9 +33,8 @@ final class RecipientList {
     }
 
     /**
-     * Lets a recipient follow the first so many.
-     *
-     * @return the audience whose first so many and one they are: this one or a copy
+     * Returns a list that starts with the first {@code count} recipients and then {@code next}:
+     * this list if possible, otherwise a copy.
      */
     RecipientList with(int count, Recipient next) {
         if (count < size) {
@@ -64,7 +62,7 @@ final class RecipientList {
         return Objects.requireNonNull(recipients[index]);
     }
 
-    /** Whether all of the first so many still want a message. */
+    /** Returns whether the first {@code count} recipients all still want the message. */
     boolean allWant(UnifiedMessage message, int count) {
         @Nullable Recipient[] all = recipients;
         for (int i = 0; i < count; i++) {
@@ -76,7 +74,7 @@ final class RecipientList {
         return true;
     }
 
-    /** The ids of the first so many; the same list as before for as many. */
+    /** Returns the first {@code count} ids. Repeated calls with one count return the same list. */
     List<String> ids(int count) {
         if (ids.size() != count) {
             ids =
@@ -87,7 +85,7 @@ final class RecipientList {
         return ids;
     }
 
-    /** The ids of those of the first so many that still want a message. */
+    /** Returns the first {@code count} ids, without recipients that no longer want the message. */
     List<String> idsWanting(UnifiedMessage message, int count) {
         return Arrays.stream(recipients, 0, count)
                 .map(RecipientList::get)

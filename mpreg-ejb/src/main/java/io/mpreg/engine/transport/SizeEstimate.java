@@ -6,17 +6,17 @@ import io.mpreg.wire.json.RawJson;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** About how many bytes a value takes in a frame. */
+/** Estimates the encoded size of values in bytes. */
 public final class SizeEstimate {
 
     private static final int SCALAR = 16;
 
-    /** Where sizes end, so that the sum of some is one, too. */
+    /** Cap that lets a few sizes be added without overflow. */
     private static final int MAX_SIZE = 1 << 29;
 
     private SizeEstimate() {}
 
-    /** A sum as a size. */
+    /** Caps a sum of sizes. */
     public static int bounded(long sum) {
         return (int) Math.min(sum, MAX_SIZE);
     }
@@ -54,7 +54,7 @@ public final class SizeEstimate {
         return SCALAR;
     }
 
-    /** Bytes that are not JSON grow by a third. */
+    /** Estimates a payload. Non-JSON bytes grow by a third. */
     public static int of(Payload payload) {
         return payload.isJson()
                 ? payload.size()

@@ -5,7 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /**
- * Times of frames: ISO-8601 in UTC, always to the millisecond.
+ * Formats timestamps as ISO-8601 in UTC, always with milliseconds.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -16,7 +16,7 @@ public final class TimestampFormat {
 
     private volatile Known known = new Known(0, SECONDS.format(Instant.EPOCH));
 
-    /** The last second that was asked for: most times of messages are in it. */
+    /** The most recently formatted second, which most timestamps share. */
     private record Known(long second, String text) {}
 
     public String text(Instant time) {

@@ -3,7 +3,7 @@ package io.mpreg.engine.transport;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What went over the connections of a node, and what was refused.
+ * Traffic and refusal counters for all connections of a node.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -19,35 +19,31 @@ public final class TransportCounts {
     private final LongAdder replaced = new LongAdder();
     private final LongAdder refusedByBreaker = new LongAdder();
 
-    /** A frame came in. */
     public void received(int bytes) {
         framesIn.increment();
         bytesIn.add(bytes);
     }
 
-    /** A frame of so many messages goes out. */
     void sent(int messages, int bytes) {
         framesOut.increment();
         bytesOut.add(bytes);
         messagesOut.add(messages);
     }
 
-    /** A frame that cannot be understood came in. */
     public void malformed() {
         malformed.increment();
     }
 
-    /** A connection is ended because its other end does not read. */
+    /** Counts a connection that was closed because its peer does not read. */
     public void overflowed() {
         overflows.increment();
     }
 
-    /** An error goes out in place of a reply that is too long. */
+    /** Counts an oversized reply that was replaced by an error. */
     public void replaced() {
         replaced.increment();
     }
 
-    /** A request is refused because a breaker is open. */
     public void refusedByBreaker() {
         refusedByBreaker.increment();
     }

@@ -17,15 +17,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where clients connect to. {@link EndpointConfiguration} tells the container; an annotation could
- * name no limit but one for all configurations.
+ * The WebSocket endpoint for clients. {@link EndpointConfiguration} registers it, because an
+ * annotation would fix the size limit at build time.
  *
  * <p><b>Threads.</b> One instance per connection; the container calls it with one message at a
  * time.
  */
 public class ClientEndpoint extends Endpoint {
 
-    /** Where the classes of WildFly's web server are. */
+    /** Package prefix of WildFly's web server. */
     private static final String UNDERTOW = "io.undertow.";
 
     private volatile @Nullable ContainerChannel link;

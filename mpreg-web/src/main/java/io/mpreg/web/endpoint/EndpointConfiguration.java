@@ -6,7 +6,7 @@ import jakarta.websocket.server.ServerEndpointConfig;
 import java.util.List;
 import java.util.Set;
 
-/** Tells the container where the endpoint is, and what it speaks. */
+/** Registers the endpoint's path and subprotocols with the container. */
 public final class EndpointConfiguration implements ServerApplicationConfig {
 
     @Override

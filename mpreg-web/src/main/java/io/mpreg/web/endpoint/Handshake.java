@@ -8,29 +8,29 @@ import jakarta.websocket.server.ServerEndpointConfig;
 import java.util.List;
 import java.util.Map;
 
-/** Notes what only the handshake knows, for the moment when the connection opens. */
+/** Saves details of the HTTP handshake until the connection opens. */
 public final class Handshake extends ServerEndpointConfig.Configurator {
 
     private static final String NOTES = "mpreg.handshake";
 
     /**
-     * What the handshake knew.
+     * The details of a handshake.
      *
-     * @param origin the origin of the page that connects; empty if it is no page
-     * @param host the server as the client names it
-     * @param user whom the container or a ticket has authenticated
+     * @param origin the Origin header; empty unless the client is a browser
+     * @param host the Host header
+     * @param user the user authenticated by the container or by a ticket
      */
     record Notes(String origin, String host, User user) {}
 
-    /** Every origin may try; the rule is applied where the server's own name is known. */
+    /** Accepts every origin. {@link OriginRule} applies later, when the Host header is known. */
     @Override
     public boolean checkOrigin(String originHeaderValue) {
         return true;
     }
 
     /**
-     * The first that the client asks for and the endpoint speaks. Open Liberty left to itself did
-     * not find one of two.
+     * Picks the client's first supported subprotocol. Open Liberty's default missed it when two
+     * were offered.
      */
     @Override
     public String getNegotiatedSubprotocol(List<String> supported, List<String> requested) {

@@ -5,8 +5,8 @@ import java.net.URI;
 import java.util.Locale;
 
 /**
- * Which pages may connect: those of the server itself and of the origins that are allowed. A client
- * that is no page has no origin and needs none, but must be somebody when the server is secured.
+ * The origin check. Browsers may connect from the server's own origin or an allowed one. Other
+ * clients need no origin, but must be authenticated if the node is secured.
  */
 final class OriginRule {
 
@@ -32,7 +32,9 @@ final class OriginRule {
         return lower.endsWith("/") ? lower.substring(0, lower.length() - 1) : lower;
     }
 
-    /* Behind a proxy that ends TLS the scheme says nothing, so host and port decide. */
+    /*
+     * Compares host and port only, because a proxy may terminate TLS.
+     */
     private static boolean isOwn(String origin, String host) {
         try {
             URI uri = URI.create(origin);

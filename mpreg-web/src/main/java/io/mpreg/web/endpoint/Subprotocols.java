@@ -19,7 +19,7 @@ final class Subprotocols {
         return KNOWN.contains(subprotocol);
     }
 
-    /** The first that a client asks for and the endpoint speaks; empty if there is none. */
+    /** Returns the first requested subprotocol that is supported, or an empty string. */
     static String chosen(List<String> requested) {
         for (String names : requested) {
             for (String name : names.split(",")) {
@@ -31,7 +31,7 @@ final class Subprotocols {
         return "";
     }
 
-    /** What a client is told that asked for none of them. */
+    /** Returns the close reason for a client without a supported subprotocol. */
     static String refusal() {
         return "the subprotocol must be one of " + String.join(", ", KNOWN);
     }

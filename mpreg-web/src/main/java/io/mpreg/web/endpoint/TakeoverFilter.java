@@ -21,9 +21,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes connections of clients over from Open Liberty's WebSockets, and lets this application read
- * and write their frames ({@link StreamChannel}). Everything else goes its way: other servers,
- * other protocols, and what would be refused.
+ * Answers the handshake on Open Liberty and upgrades the connection to a {@link StreamChannel}.
+ * Other servers, other protocols and requests that would be refused continue to the container's
+ * endpoint.
  */
 public class TakeoverFilter extends HttpFilter {
 
@@ -33,7 +33,7 @@ public class TakeoverFilter extends HttpFilter {
     private static final String KEY = "Sec-WebSocket-Key";
     private static final String VERSION = "13";
 
-    /** Where Open Liberty's own classes are. */
+    /** Package prefix of Open Liberty. */
     private static final String LIBERTY = "com.ibm.";
 
     private final transient ReadBuffers buffers = new ReadBuffers();
@@ -75,7 +75,9 @@ public class TakeoverFilter extends HttpFilter {
                                 Objects.requireNonNull(timer)));
     }
 
-    /* Whether it is a handshake for a protocol that is known. */
+    /*
+     * Returns whether the request is a handshake that this filter can answer.
+     */
     static boolean takes(HttpServletRequest request) {
         return "GET".equals(request.getMethod())
                 && header(request, "Upgrade").equalsIgnoreCase("websocket")
@@ -87,16 +89,17 @@ public class TakeoverFilter extends HttpFilter {
                         !header(request, "Origin").isEmpty());
     }
 
-    /* Of clients that speak JSON only pages: others may want the exact answer of the container. */
+    /*
+     * JSON is taken over for browsers only; other clients may insist on the container's exact response.
+     */
     private static boolean isCarried(String subprotocol, boolean isPage) {
         return subprotocol.equals(Subprotocols.BINARY)
                 || subprotocol.equals(Subprotocols.JSON) && isPage;
     }
 
     /**
-     * What the answer to a handshake says of the connection. Liberty goes on with HTTP on one that
-     * a WebSocket has ended on, unless it was told to close it. The client of the JDK takes no
-     * answer that says so; it closes connections itself.
+     * Returns the Connection header of the response. Without {@code close}, Liberty resumes HTTP
+     * after the WebSocket ends. The JDK's client refuses that value, but closes connections itself.
      */
     static String connection(String userAgent) {
         return userAgent.startsWith("Java-http-client") ? "Upgrade" : "Upgrade, close";

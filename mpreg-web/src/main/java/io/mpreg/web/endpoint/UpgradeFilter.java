@@ -8,7 +8,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Tells those who ask for the WebSocket without wanting one, such as people with a browser. */
+/** Answers plain HTTP requests for the WebSocket path with 426 and an explanation. */
 public class UpgradeFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;

@@ -17,10 +17,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets in whom the container has authenticated, or who has a ticket. Where the node is not secured,
- * everybody; so one application serves both, and the configuration decides.
+ * Admits users authenticated by the container or by a ticket, and everybody if the node is not
+ * secured. The configuration decides, so one build serves both cases.
  *
- * <p>Nobody gets beyond this who was refused: the answer is HTTP 401 before a connection is made.
+ * <p>A refused request gets HTTP 401 before the upgrade.
  */
 public class AuthenticationFilter extends HttpFilter {
 
@@ -34,7 +34,7 @@ public class AuthenticationFilter extends HttpFilter {
     @Inject private transient @Nullable SessionPort port;
     @Inject private transient @Nullable TicketPort tickets;
 
-    /** For the container, which injects the rest. */
+    /** Creates the filter for the container, which injects its fields. */
     public AuthenticationFilter() {}
 
     AuthenticationFilter(SessionPort port, TicketPort tickets) {
@@ -55,8 +55,9 @@ public class AuthenticationFilter extends HttpFilter {
         }
     }
 
-    /* A ticket opens a connection, and nothing else. Read from the query itself: asking for
-     * parameters might consume a body. */
+    /*
+     * Tickets are valid for the WebSocket path only. The query is parsed here because getParameter might consume the body.
+     */
     private Optional<User> holder(HttpServletRequest request) {
         String query = request.getQueryString();
         if (query == null
@@ -86,7 +87,7 @@ public class AuthenticationFilter extends HttpFilter {
             LOG.log(Level.DEBUG, "the container refused to authenticate", e);
         }
         if (!response.isCommitted()) {
-            // WildFly leaves the challenge out where nothing was shown at all.
+            // WildFly omits the challenge if the request had no credentials.
             if (!response.containsHeader(CHALLENGE)) {
                 response.setHeader(CHALLENGE, "Basic realm=\"mpreg\"");
             }

@@ -6,9 +6,8 @@ import jakarta.servlet.http.HttpSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for which no HTTP session is made, whoever asks for one. Open Liberty asks at every
- * handshake of a WebSocket: the session would stay behind until its timeout, and end a connection
- * that is still open then.
+ * A request that never creates an HTTP session. Open Liberty asks for one at every WebSocket
+ * handshake; it would linger until its timeout and then close the connection.
  */
 class SessionlessRequest extends HttpServletRequestWrapper {
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Answers {@code POST /api/ticket}: a ticket with which a page may open one connection. */
+/** Answers {@code POST /api/ticket} with a ticket for one browser connection. */
 public class TicketServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

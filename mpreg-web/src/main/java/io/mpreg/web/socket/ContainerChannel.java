@@ -22,14 +22,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket and its session.
+ * A channel over the container's WebSocket API.
  *
- * <p>A container that hands each frame to a thread of its own, and that to another one, spends many
- * times what the writing of a small frame takes. Such a container shows in the first frames: their
- * sending has returned and they are not through. From then on small frames are written by whoever
- * sends them, as long as {@link Headroom} knows that this does not wait.
+ * <p>Some containers pass every asynchronous frame through two threads, which costs far more than
+ * writing a small frame. This shows as sends that return before they complete. From then on the
+ * sending thread writes small frames itself, as long as {@link Headroom} guarantees that this does
+ * not block.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; its session sends one frame at a time.
+ * <p><b>Threads.</b> Safe for use by any number of threads, with one send at a time.
  */
 public final class ContainerChannel implements Channel {
 
@@ -38,7 +38,8 @@ public final class ContainerChannel implements Channel {
     private static final int MIN_BUFFER_LIMIT = 64 << 20;
 
     /**
-     * How many small frames have to be under way when their sending returns, to prove something.
+     * Number of small sends that must return while in flight before we conclude that the container
+     * hands frames to another thread.
      */
     private static final int PROOFS = 3;
 
@@ -51,10 +52,10 @@ public final class ContainerChannel implements Channel {
     private @Nullable TextParts texts;
     private volatile @Nullable FrameReceiver receiver;
 
-    /** Whether the container has proven to hand frames to other threads. */
+    /** True once the container is known to hand frames to other threads. */
     private volatile boolean queues;
 
-    /** How often it has; of the one who sends. */
+    /** Number of such sends so far. Used by the sending thread only. */
     private int queued;
 
     public ContainerChannel(Session socket, ChannelOptions options) {
@@ -65,9 +66,11 @@ public final class ContainerChannel implements Channel {
         async.setSendTimeout(options.sendTimeout().toMillis());
     }
 
-    /** A link with a session; none if the connection was refused. */
+    /**
+     * Connects the channel to its receiver. Closes it and returns false if the acceptor refuses.
+     */
     public boolean open(Function<Channel, FrameReceiver> acceptor) {
-        // The heartbeat of the session decides, not the container.
+        // The receiver's heartbeat detects dead peers, not the container.
         socket.setMaxIdleTimeout(0);
         socket.setMaxTextMessageBufferSize(bufferLimit(options));
         socket.setMaxBinaryMessageBufferSize(bufferLimit(options));
@@ -82,8 +85,9 @@ public final class ContainerChannel implements Channel {
         return true;
     }
 
-    /* Beyond, the container ends the connection; up to there the session answers what is too long.
-     * Undertow counts some bytes twice. */
+    /*
+     * The container disconnects above this limit; below it, an oversized frame gets an error reply. Undertow counts some bytes twice.
+     */
     private static int bufferLimit(ChannelOptions options) {
         return (int)
                 Math.min(Integer.MAX_VALUE, Math.max(MIN_BUFFER_LIMIT, 2L * options.maxFrame()));
@@ -93,7 +97,7 @@ public final class ContainerChannel implements Channel {
         return Objects.requireNonNull(receiver, "session");
     }
 
-    /** A text came, or a part of one. */
+    /** Handles a text message or a part of one. */
     public void text(String part, boolean last) {
         if (options.binary()) {
             close(CloseCode.UNSUPPORTED, options.wrongTypeReason());
@@ -102,7 +106,7 @@ public final class ContainerChannel implements Channel {
         }
     }
 
-    /** Bytes came. */
+    /** Handles a binary message. */
     public void bytes(byte[] message) {
         if (options.binary()) {
             receiver().frame(message);
@@ -135,7 +139,7 @@ public final class ContainerChannel implements Channel {
 
     private void sendBlocking(byte[] frame) throws IOException {
         if (options.binary()) {
-            // The frame is written for this send alone: a container may change it in place.
+            // The array is not shared, so the container may modify it.
             blocking.sendBinary(ByteBuffer.wrap(frame));
         } else {
             blocking.sendText(new String(frame, StandardCharsets.UTF_8));
@@ -154,7 +158,9 @@ public final class ContainerChannel implements Channel {
         }
     }
 
-    /* Who does not take a frame in its time does not get another one. */
+    /*
+     * A failed or timed-out send ends the connection.
+     */
     private void lost(Sent sent, @Nullable Throwable failure) {
         sent.failed(String.valueOf(failure));
         failed(failure == null ? new IOException("a frame was not taken") : failure);
@@ -169,13 +175,13 @@ public final class ContainerChannel implements Channel {
         }
     }
 
-    /** A ping was answered. */
+    /** Handles a pong. */
     public void pong(ByteBuffer carried) {
         headroom.answered(carried);
         receiver().pong();
     }
 
-    /** The connection is of no more use. */
+    /** Closes the connection and reports the failure to the receiver. */
     public void failed(Throwable failure) {
         close(CloseCode.GOING_AWAY, "the connection failed");
         FrameReceiver ending = receiver;
@@ -198,7 +204,7 @@ public final class ContainerChannel implements Channel {
         }
     }
 
-    /** A frame that the container sends. */
+    /** The callback of an asynchronous send. */
     private final class AsyncSend implements SendHandler {
 
         private final Sent sent;

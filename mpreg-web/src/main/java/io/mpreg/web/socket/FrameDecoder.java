@@ -11,16 +11,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes frames of RFC 6455 out of the bytes that a client sends, however they are cut.
+ * Assembles messages from a client's byte stream, and skips those that exceed the size limit or the
+ * node's memory. {@link FrameHeadDecoder} checks the frames against RFC 6455.
  *
  * <p><b>Not</b> safe for use by several threads.
  */
 final class FrameDecoder {
 
-    /** A frame that says that it is longer gets more room only when so much of it is there. */
+    /**
+     * Bytes allocated on a frame's declared length alone. Beyond this, the buffer grows as data
+     * arrives.
+     */
     static final int UNRESERVED_BYTES = 256 << 10;
 
-    /** How much of a message that is left out is kept, to see what it was. */
+    /** Bytes kept of a skipped message, to identify its requests. */
     static final int PREFIX_BYTES = 4 << 10;
 
     private static final byte[] NOTHING = {};
@@ -30,17 +34,17 @@ final class FrameDecoder {
     private final ChannelOptions options;
     private final FrameHeadDecoder head = FrameHeadDecoder.ofClient();
 
-    // The frame whose head is complete.
+    // The current frame.
     private byte[] payload = NOTHING;
     private long filled;
 
-    /** What came of it. */
+    /** The earlier fragments of the current message. */
     private @Nullable ByteArrayOutputStream parts;
 
-    /** Whether the sink keeps memory for the message. */
+    /** True while the sink holds a reservation for the message. */
     private boolean reserved;
 
-    /** The beginning of a message that is left out; null if none is. */
+    /** Non-null while a message is being skipped. */
     private @Nullable ByteArrayOutputStream skippedPrefix;
 
     private long skippedBytes;
@@ -50,38 +54,31 @@ final class FrameDecoder {
         this.options = options;
     }
 
-    /** Gets what is whole. */
+    /** The consumer of decoded messages. */
     interface Sink {
 
-        /** A message of bytes, which belong to the sink from now on. */
+        /** Handles a message and takes ownership of the array. */
         void message(byte[] bytes);
 
         /**
-         * Keeps memory for a message that is not whole.
+         * Reserves memory for an incomplete message.
          *
-         * @param bytes how many it has now; 0 when it is over
-         * @return false if there is none; the message is left out then
+         * @param bytes the size so far; 0 releases the reservation
+         * @return false to skip the message
          */
         boolean reserve(long bytes);
 
-        /**
-         * A message was left out, because it is too long or there is no memory for it.
-         *
-         * @param beginning its first bytes
-         * @param bytes how many it had
-         */
-        void skipped(byte[] beginning, long bytes);
+        /** Reports the prefix and the full length of a skipped message. */
+        void skipped(byte[] prefix, long bytes);
 
-        /** A ping, a pong or a closing frame. */
+        /** Handles a ping, pong or close frame. */
         void control(int opcode, byte[] payload) throws ProtocolViolation;
     }
 
     /**
-     * Takes bytes.
+     * Decodes a range of bytes, which may begin and end anywhere in a frame.
      *
-     * @param from where they begin
-     * @param to behind their end
-     * @throws ProtocolViolation if they are no frames, or larger ones than allowed
+     * @throws ProtocolViolation if a frame is invalid or has the wrong type
      */
     void take(byte[] bytes, int from, int to) throws ProtocolViolation {
         int at = from;
@@ -123,7 +120,6 @@ final class FrameDecoder {
                         : new byte[(int) Math.min(head.payload(), UNRESERVED_BYTES)];
     }
 
-    /** Whether more has to come of a message. */
     boolean isWithinMessage() {
         return head.isWithinMessage();
     }
@@ -164,18 +160,20 @@ final class FrameDecoder {
         return skippedPrefix != null && !Opcode.isControl(head.opcode());
     }
 
-    /* Keeps no more than the beginning of the message under way. */
+    /*
+     * Discards the current message except for its prefix.
+     */
     private void startSkipping() {
-        ByteArrayOutputStream beginning = new ByteArrayOutputStream();
+        ByteArrayOutputStream prefix = new ByteArrayOutputStream();
         ByteArrayOutputStream before = parts;
         byte[] some = payload;
-        skippedPrefix = beginning;
+        skippedPrefix = prefix;
         skippedBytes = partsSize();
         parts = null;
         payload = NOTHING;
         if (before != null) {
             byte[] all = before.toByteArray();
-            beginning.write(all, 0, Math.min(all.length, PREFIX_BYTES));
+            prefix.write(all, 0, Math.min(all.length, PREFIX_BYTES));
         }
         keepPrefix(some, 0, (int) filled, 0);
         release();
@@ -186,9 +184,9 @@ final class FrameDecoder {
     }
 
     private void keepPrefix(byte[] bytes, int from, int count, long place) {
-        ByteArrayOutputStream beginning = Objects.requireNonNull(skippedPrefix);
-        for (int i = 0; i < count && beginning.size() < PREFIX_BYTES; i++) {
-            beginning.write(bytes[from + i] ^ Mask.keyAfter(head.key(), place + i));
+        ByteArrayOutputStream prefix = Objects.requireNonNull(skippedPrefix);
+        for (int i = 0; i < count && prefix.size() < PREFIX_BYTES; i++) {
+            prefix.write(bytes[from + i] ^ Mask.keyAfter(head.key(), place + i));
         }
     }
 
@@ -200,12 +198,12 @@ final class FrameDecoder {
             sink.control(head.opcode(), bytes);
             return;
         }
-        ByteArrayOutputStream beginning = skippedPrefix;
-        if (beginning != null) {
+        ByteArrayOutputStream prefix = skippedPrefix;
+        if (prefix != null) {
             skippedBytes += head.payload();
             if (head.isLast()) {
                 skippedPrefix = null;
-                sink.skipped(beginning.toByteArray(), skippedBytes);
+                sink.skipped(prefix.toByteArray(), skippedBytes);
             }
             return;
         }

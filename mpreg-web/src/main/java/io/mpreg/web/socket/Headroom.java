@@ -5,31 +5,29 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much may be written to a connection on the calling thread without waiting for the other end.
+ * Tracks how many bytes can be written to a connection without blocking.
  *
- * <p>What was written and is not read lies in the buffers of both operating systems. Together these
- * hold more than {@link #LIMIT} bytes, so what keeps within that limit does not wait. What was read
- * is known from pongs: one proves that everything before its ping has arrived in the other end's
- * program. A ping carries a number that cannot be foreseen, so that nobody proves what was not
- * read.
+ * <p>Unread bytes sit in the socket buffers of both ends, which together hold more than {@link
+ * #LIMIT}. A pong proves that the peer has read everything before its ping. Pings carry a random
+ * number, so a peer cannot confirm bytes it has not read.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; frames are sent one at a time.
  */
 final class Headroom {
 
-    /** How many bytes may be written that are not known to have been read. */
+    /** Maximum unconfirmed bytes for a blocking write. */
     static final int LIMIT = 32 << 10;
 
-    /** The largest frame that is written on the calling thread; larger ones would use it up. */
+    /** Largest frame for a blocking write; larger frames would use up the headroom. */
     static final int MAX_INLINE_FRAME = LIMIT / 2;
 
-    /** With more than that under way, even a ping might wait; those of the heartbeat are left. */
+    /** Above this, even a ping might block, so only the heartbeat sends them. */
     private static final int MAX_UNREAD_FOR_PING = 3 * LIMIT;
 
-    /** The most that is written to who does not read, where writing does not wait. */
+    /** Maximum unconfirmed bytes for non-blocking writes. */
     private static final int MAX_UNREAD = 32 * LIMIT;
 
-    /** How long a ping is, as a frame. */
+    /** Size of a ping frame. */
     private static final int PING = 2 + Long.BYTES;
 
     private final RandomGenerator random;
@@ -44,11 +42,7 @@ final class Headroom {
         this.random = random;
     }
 
-    /**
-     * Notes that a frame of so many bytes is about to be sent.
-     *
-     * @return whether it may be written on the calling thread
-     */
+    /** Counts a frame, and returns whether the calling thread may write it. */
     synchronized boolean admitInline(int bytes) {
         boolean small = bytes <= MAX_INLINE_FRAME;
         boolean fits = written - read + bytes <= LIMIT;
@@ -57,7 +51,7 @@ final class Headroom {
         return small && fits;
     }
 
-    /** What a ping is to carry that should be sent now; null if none should. */
+    /** Returns the payload of a ping to send with a blocking write, or null if none is due. */
     synchronized @Nullable ByteBuffer blockingPingDue() {
         long unread = written - read;
         if (!wanted || asked != null || unread < LIMIT / 2 || unread > MAX_UNREAD_FOR_PING) {
@@ -66,39 +60,36 @@ final class Headroom {
         return mark();
     }
 
-    /** Notes that so many bytes are written in a way that does not wait. */
+    /** Counts the bytes of a non-blocking write. */
     synchronized void addWritten(int bytes) {
         written += bytes;
     }
 
-    /** Whether a thread that waited until everything is written would not wait. */
+    /** Returns whether a flush is certain not to block. */
     synchronized boolean canFlush() {
         return written - read <= LIMIT;
     }
 
-    /** Whether so much is not known to have been read that no more should be written. */
+    /** Returns whether writing must pause until the peer confirms more. */
     synchronized boolean isUsedUp() {
         return written - read > MAX_UNREAD;
     }
 
     /**
-     * Whether a pong is to be expected, which will tell more.
+     * Returns whether an unanswered ping has left the buffer.
      *
-     * @param kept how many of the bytes written last have not left yet
+     * @param kept the number of bytes still buffered
      */
     synchronized boolean expectsPong(int kept) {
         return asked != null && asked.written() + PING <= written - kept;
     }
 
-    /**
-     * What a ping is to carry that should be sent now, where sending it does not wait; null if none
-     * should.
-     */
+    /** Returns the payload of a ping to send with a non-blocking write, or null if none is due. */
     synchronized @Nullable ByteBuffer pingDue() {
         return asked == null && written - read >= LIMIT / 2 ? mark() : null;
     }
 
-    /** What a ping that is sent anyway is to carry. */
+    /** Marks the current position and returns the payload for its ping. */
     synchronized ByteBuffer mark() {
         wanted = false;
         Mark mark = new Mark(random.nextLong(), written);
@@ -106,7 +97,7 @@ final class Headroom {
         return ByteBuffer.allocate(Long.BYTES).putLong(mark.number()).flip();
     }
 
-    /** Notes what a pong carried; one that answers no such ping is ignored. */
+    /** Handles a pong. Ignores it unless it answers the latest ping. */
     synchronized void answered(ByteBuffer carried) {
         Mark mark = asked;
         if (mark != null
@@ -117,6 +108,6 @@ final class Headroom {
         }
     }
 
-    /** A ping that was sent after so many bytes. */
+    /** A ping's number and its position in the stream. */
     private record Mark(long number, long written) {}
 }

@@ -3,14 +3,13 @@ package io.mpreg.web.socket;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * Arrays to read into: one for each connection that is being read at the moment, not one for each
- * that is open.
+ * A pool of read buffers, so that only connections being read hold one.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class ReadBuffers {
 
-    /** The most that Open Liberty reads into buffers that it uses again. */
+    /** Largest read for which Open Liberty reuses its own buffers. */
     static final int BYTES = 64 << 10;
 
     private static final int CAPACITY = 32;

@@ -27,11 +27,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket whose frames this application reads and writes itself, over the streams of a
- * connection that Open Liberty has upgraded, and its session.
+ * A channel that reads and writes WebSocket frames itself, over Open Liberty's upgraded streams.
  *
- * <p>Open Liberty's own WebSockets read 8 KiB at a time, after a turn of two threads each; here as
- * much is read as there is.
+ * <p>Liberty's own WebSockets read 8 KiB at a time, with two thread hops each. This class reads all
+ * available bytes.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; Liberty reads with one at a time.
  */
@@ -40,10 +39,10 @@ public final class StreamChannel
 
     private static final Logger LOG = System.getLogger(StreamChannel.class.getName());
 
-    /** How long the other end has to answer a closing frame. */
+    /** Time that the peer has to answer a close frame. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** What makes it likely that more is there already. */
+    /** A read of this size suggests that more data is available. */
     private static final int READ_AGAIN_BYTES = 8 << 10;
 
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -53,7 +52,7 @@ public final class StreamChannel
     private @Nullable ServletInputStream input;
     private @Nullable StreamOutput output;
 
-    /** None when what still comes is not looked at. */
+    /** Null once further input is ignored. */
     private @Nullable FrameDecoder decoder;
 
     private volatile @Nullable FrameReceiver receiver;
@@ -61,16 +60,14 @@ public final class StreamChannel
     private volatile @Nullable Future<?> watch;
     private volatile @Nullable Future<?> closeTimer;
 
-    /** For the container. */
+    /** Creates an unconfigured channel, for the container. */
     public StreamChannel() {}
 
     /**
-     * What is known before the connection is made.
+     * The dependencies of a channel, which the container cannot pass to its constructor.
      *
-     * @param options who it is
-     * @param acceptor where its session is opened
-     * @param buffers what is read into
-     * @param timer ends connections whose other end does not
+     * @param acceptor creates the receiver of incoming frames
+     * @param timer enforces the send and close timeouts
      */
     public record Setup(
             ChannelOptions options,
@@ -78,7 +75,7 @@ public final class StreamChannel
             ReadBuffers buffers,
             ScheduledExecutorService timer) {}
 
-    /** Says for whom it is; before {@link #init}. */
+    /** Supplies the dependencies. Must precede {@link #init}. */
     public void configure(Setup as) {
         setup = as;
     }
@@ -124,7 +121,7 @@ public final class StreamChannel
         try {
             ServletInputStream from = Objects.requireNonNull(input);
             int read = buffer.length;
-            // Behind little there is hardly ever more; Liberty looks for that itself, on its way.
+            // More data rarely follows a short read, and Liberty checks for it anyway.
             while (read >= READ_AGAIN_BYTES
                     && !ended.get()
                     && from.isReady()
@@ -146,7 +143,7 @@ public final class StreamChannel
             to.together(() -> decode(bytes, count));
             FrameDecoder frames = decoder;
             if (frames != null && frames.isWithinMessage()) {
-                // A message can take long: what comes of it is a sign of life.
+                // A long message takes time, so partial data counts as a sign of life.
                 to.pong();
             }
         }
@@ -161,7 +158,7 @@ public final class StreamChannel
             frames.take(bytes, 0, count);
         } catch (ProtocolViolation e) {
             decoder = null;
-            // The session first, which still answers what came before.
+            // Close the receiver first, so that it flushes its replies to earlier frames.
             closed(String.valueOf(e.getMessage()));
             close(e.closeCode(), String.valueOf(e.getMessage()));
         }
@@ -182,10 +179,10 @@ public final class StreamChannel
     }
 
     @Override
-    public void skipped(byte[] beginning, long bytes) {
+    public void skipped(byte[] prefix, long bytes) {
         FrameReceiver to = receiver;
         if (to != null && !closing.get()) {
-            to.skipped(beginning, bytes);
+            to.skipped(prefix, bytes);
         }
     }
 
@@ -221,7 +218,7 @@ public final class StreamChannel
         failed(failure);
     }
 
-    /** The connection is of no more use. */
+    /** Reports a failure to the receiver and ends the connection. */
     private void failed(Throwable failure) {
         closing.set(true);
         FrameReceiver ending = receiver;
@@ -249,7 +246,9 @@ public final class StreamChannel
         }
     }
 
-    /* Who does not take a frame in its time does not get another one. */
+    /*
+     * Fails the connection if no message is written within the send timeout.
+     */
     private void watch() {
         long before = output().written();
         if (!watching.compareAndSet(false, true)) {
@@ -295,7 +294,7 @@ public final class StreamChannel
         }
         output().close(new CloseFrame(code, reason).encode());
         if (code == CloseCode.GOING_AWAY) {
-            // The application stops, and with it whatever could look after the connection.
+            // The application may be stopping, so a timer might never run.
             end();
         } else {
             endLater();

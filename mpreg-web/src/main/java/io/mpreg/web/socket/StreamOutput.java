@@ -17,32 +17,28 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the frames of one connection to the stream of a connection that Open Liberty has upgraded,
- * on the thread that sends them, without ever waiting for the other end.
+ * Writes frames to Open Liberty's upgraded stream on the sending thread, without blocking.
  *
- * <p>What the socket does not take at once Liberty writes when there is room, but only in blocks of
- * {@link #BLOCK} bytes; the rest of them it writes when it is told to flush, and that would wait.
- * So it is flushed when {@link Headroom} knows that there is room, which a pong tells; if there is
- * none to be expected, the ping for it leaves in a whole block, made so by a frame that says
- * nothing.
+ * <p>Liberty writes full blocks of {@link #BLOCK} bytes asynchronously, but flushing a partial
+ * block can block. This class therefore flushes only when {@link Headroom} guarantees room, and
+ * otherwise waits for a pong. If the ping itself is still buffered, it pads the block.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; one of them writes at a time, the
- * others leave their frames to it.
+ * <p><b>Threads.</b> Safe for use by any number of threads. One thread writes at a time, and also
+ * writes the others' frames.
  */
 final class StreamOutput implements WriteListener {
 
-    /** How many bytes Liberty gathers. */
+    /** Size of Liberty's output buffer. */
     static final int BLOCK = 32 << 10;
 
     private static final int SMALL = 4 << 10;
 
     private static final int MAX_PONG = 2 + FrameHead.MAX_CONTROL;
 
-    // Of a message that says nothing: version, type, length.
+    // A padding message consists of version, type and length.
     private static final int LENGTH_BYTES = 4;
     private static final int MIN_PADDING = 4 + 2 + LENGTH_BYTES;
 
-    /** For frames whose sender need not know. */
     private static final Channel.Sent NO_CALLBACK =
             new Channel.Sent() {
                 @Override
@@ -57,19 +53,21 @@ final class StreamOutput implements WriteListener {
     private final Headroom headroom;
     private final Consumer<Throwable> failed;
 
-    /** What the last ping carried that was not answered: who pings without reading gets no more. */
+    /**
+     * Payload of the latest unanswered ping. Keeping only one bounds a peer that pings without
+     * reading.
+     */
     private final AtomicReference<byte @Nullable []> pong = new AtomicReference<>();
 
-    /** What a closing frame is to carry. */
     private final AtomicReference<byte @Nullable []> closePayload = new AtomicReference<>();
 
-    /** Whether the heartbeat wants a ping. */
+    /** True if the heartbeat has requested a ping. */
     private final AtomicBoolean pingDue = new AtomicBoolean();
 
-    /** The message under way: its session sends one at a time. */
+    /** The message to write next. The outbox sends one at a time. */
     private final ConcurrentLinkedQueue<Piece> waiting = new ConcurrentLinkedQueue<>();
 
-    /** How often somebody has asked for writing since the one who writes has last looked. */
+    /** Calls of {@link #write} that the writing thread has not handled yet. */
     private final AtomicInteger writeRequests = new AtomicInteger();
 
     private volatile long taken;
@@ -77,7 +75,7 @@ final class StreamOutput implements WriteListener {
     private volatile @Nullable Throwable broken;
     private volatile @Nullable Runnable onEnd;
 
-    // Of the one who writes.
+    // Used by the writing thread only.
     private @Nullable Piece current;
     private int buffered;
     private boolean unflushed;
@@ -85,9 +83,10 @@ final class StreamOutput implements WriteListener {
     private boolean finished;
 
     /**
-     * @param data the opcode that messages have
-     * @param headroom knows what has been read
-     * @param failed learns that the stream takes nothing any more
+     * Creates the output of a connection.
+     *
+     * @param data the opcode of messages
+     * @param failed notified when the stream fails
      */
     StreamOutput(
             ServletOutputStream stream, int data, Headroom headroom, Consumer<Throwable> failed) {
@@ -97,7 +96,9 @@ final class StreamOutput implements WriteListener {
         this.failed = failed;
     }
 
-    /** A frame, written in one go if it is small. */
+    /**
+     * A frame. A small payload is copied behind its head; a large one is written without a copy.
+     */
     private static final class Piece {
 
         private final byte[] first;
@@ -117,9 +118,7 @@ final class StreamOutput implements WriteListener {
     }
 
     /**
-     * Writes a message when the other end has read enough of those before; one at a time.
-     *
-     * @param payload belongs to the stream from now on
+     * Writes a message once the peer has read enough earlier ones. Takes ownership of the array.
      */
     void send(byte[] payload, Channel.Sent sent) {
         taken++;
@@ -127,23 +126,23 @@ final class StreamOutput implements WriteListener {
         write();
     }
 
-    /** How many messages are written. */
+    /** Returns the number of messages written. */
     long written() {
         return written;
     }
 
-    /** Whether a message is not written yet. */
+    /** Returns whether a message is waiting to be written. */
     boolean isBehind() {
         return written < taken;
     }
 
-    /** Answers a ping, unless another one comes before that. */
+    /** Answers a ping, unless a newer ping supersedes it. */
     void pong(byte[] carried) {
         pong.set(carried);
         write();
     }
 
-    /** Writes a closing frame, before messages that wait. */
+    /** Writes a close frame ahead of waiting messages. */
     void close(byte[] payload) {
         closePayload.set(payload);
         write();
@@ -155,13 +154,16 @@ final class StreamOutput implements WriteListener {
         write();
     }
 
-    /** A ping was answered. */
+    /** Handles a pong. */
     void answered(ByteBuffer carried) {
         headroom.answered(carried);
         write();
     }
 
-    /** Does something when what is under way is written, or cannot be; nothing is written then. */
+    /**
+     * Runs an action once the write in flight has completed or failed. Nothing is written
+     * afterwards.
+     */
     void end(Runnable action) {
         onEnd = action;
         write();
@@ -178,7 +180,9 @@ final class StreamOutput implements WriteListener {
         write();
     }
 
-    /* Writes what waits, unless another thread is at it, which does it then. Never waits. */
+    /*
+     * Writes the waiting frames, or leaves them to the thread that is writing. Never blocks.
+     */
     private void write() {
         if (writeRequests.getAndIncrement() != 0) {
             return;
@@ -188,7 +192,7 @@ final class StreamOutput implements WriteListener {
             try {
                 drain();
             } catch (IOException | RuntimeException | Error e) {
-                // Otherwise nobody would write any more, and nobody would know.
+                // Otherwise the connection would fall silent unnoticed.
                 fail(e);
             }
             seen = writeRequests.addAndGet(-seen);
@@ -235,17 +239,18 @@ final class StreamOutput implements WriteListener {
         piece.sent.sent();
     }
 
-    /* Whoever is told that it is not ready is called when it is. Liberty may be about to become
-     * ready while it says that it is not, and call nobody: the second look sees that. */
+    /*
+     * Liberty may become ready just as it answers false, and then skips the callback. The second call detects this.
+     */
     private boolean isReady() {
         return stream.isReady() || stream.isReady();
     }
 
     private @Nullable Piece next() {
-        byte[] goodbye = closePayload.getAndSet(null);
-        if (goodbye != null) {
+        byte[] close = closePayload.getAndSet(null);
+        if (close != null) {
             closeSent = true;
-            return new Piece(Opcode.CLOSE, goodbye, NO_CALLBACK);
+            return new Piece(Opcode.CLOSE, close, NO_CALLBACK);
         }
         byte[] ping = pong.getAndSet(null);
         if (ping != null) {
@@ -265,7 +270,9 @@ final class StreamOutput implements WriteListener {
         stream.write(bytes);
     }
 
-    /* Whether all has left, or may stay. */
+    /*
+     * Returns false if the flush must wait for the stream to become ready.
+     */
     private boolean flush() throws IOException {
         if (!unflushed) {
             return true;
@@ -285,7 +292,7 @@ final class StreamOutput implements WriteListener {
         return true;
     }
 
-    /** A frame that says nothing: of so many bytes, or a block more if there is none so short. */
+    /** Builds a padding frame of the given size, or one block larger if no frame has that size. */
     static byte[] padding(int wanted) {
         boolean none =
                 wanted < MIN_PADDING || FrameHead.bytes(wanted - 2) != FrameHead.bytes(wanted - 4);
@@ -303,8 +310,8 @@ final class StreamOutput implements WriteListener {
     }
 
     /**
-     * Frames that say nothing to a client that reads texts: pongs that answer no ping, which RFC
-     * 6455 allows (section 5.5.3). Of so many bytes, or a block more if there are none so short.
+     * Builds padding for text clients from unsolicited pongs (RFC 6455, section 5.5.3). It has the
+     * given size, or one block more if that is too short for a frame.
      */
     static byte[] pongs(int wanted) {
         byte[] frames = new byte[wanted < 2 ? wanted + BLOCK : wanted];

@@ -5,29 +5,24 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Puts together the texts that a server hands over in parts as they come, so that one which is too
- * long takes no memory and costs nobody the connection.
+ * Assembles text messages that the container delivers in parts. An oversized message is skipped, so
+ * it neither fills memory nor ends the connection.
  *
  * <p><b>Not</b> safe for use by several threads.
  */
 final class TextParts {
 
     private final FrameReceiver receiver;
-    private final int most;
+    private final int limit;
     private ByteArrayOutputStream text = new ByteArrayOutputStream(0);
     private long bytes;
     private boolean skipping;
 
-    /**
-     * @param session gets the texts
-     * @param most how many bytes one may have
-     */
-    TextParts(FrameReceiver session, int most) {
-        this.receiver = session;
-        this.most = most;
+    TextParts(FrameReceiver receiver, int limit) {
+        this.receiver = receiver;
+        this.limit = limit;
     }
 
-    /** Takes a part. */
     void take(String part, boolean last) {
         byte[] utf8 = part.getBytes(StandardCharsets.UTF_8);
         if (last && bytes == 0) {
@@ -46,13 +41,13 @@ final class TextParts {
         if (last) {
             finish();
         } else {
-            // A text can take long: what comes of it is a sign of life.
+            // A long message takes time, so each part counts as a sign of life.
             receiver.pong();
         }
     }
 
     private boolean hasRoom() {
-        return bytes <= FrameDecoder.UNRESERVED_BYTES || bytes <= most && receiver.reserve(bytes);
+        return bytes <= FrameDecoder.UNRESERVED_BYTES || bytes <= limit && receiver.reserve(bytes);
     }
 
     private void startSkipping() {

@@ -139,9 +139,9 @@ class StreamChannelTest {
         open();
         link.close(CloseCode.POLICY, "\u00E4".repeat(100));
         byte[] said = out.read(200);
-        assertThat(said[1]).isEqualTo((byte) (2 + 122));
+        assertThat(said[1]).isEqualTo((byte) (2 + 123));
         String reason = new String(said, 4, said.length - 4, StandardCharsets.UTF_8);
-        assertThat(reason).isEqualTo("\u00E4".repeat(61));
+        assertThat(reason).isEqualTo("\u00E4".repeat(60) + "...");
     }
 
     @Test

@@ -14,12 +14,11 @@ import io.mpreg.engine.transport.HealthReading;
 import java.util.List;
 import java.util.Map;
 
-/** How the connections of the node do, and the breakers that operators open and reset. */
+/** Operations that show connection health, and open or reset circuit breakers. */
 public final class BreakerOperations {
 
     private static final int DEFAULT_LIMIT = 1000;
 
-    /** What an operator can do to a breaker. */
     private enum Action {
         OPEN,
         RESET

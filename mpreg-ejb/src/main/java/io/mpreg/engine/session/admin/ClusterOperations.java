@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** The cluster and the federation, as a node that is a cluster of its own sees them. */
+/** Cluster and federation operations. The node reports itself as the only member. */
 public final class ClusterOperations {
 
     private static final List<String> KINDS = List.of("function", "queue", "region");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the router and the monitor tell. */
+/** Operations for health, metrics and timelines. */
 public final class MonitorOperations {
 
     private MonitorOperations() {}

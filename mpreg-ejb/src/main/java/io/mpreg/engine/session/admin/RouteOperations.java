@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Explanations, counts and policies of the router. */
+/** Operations for route explanations, router statistics and routing policies. */
 public final class RouteOperations {
 
     private static final double NANOS_PER_MILLI = 1e6;
@@ -58,20 +58,20 @@ public final class RouteOperations {
     private static void explain(SessionCore session, RequestFields fields, PendingReply answer) {
         Optional<MessageKind> kind = fields.choice("kind", MessageKind.class);
         Guarantee guarantee = fields.choice("guarantee", Guarantee.class, Router.assumed(kind));
-        Explanation told = session.client().explain(fields.text("topic"), kind, guarantee);
+        Explanation explanation = session.client().explain(fields.text("topic"), kind, guarantee);
         answer.ok(
                 "topic",
-                told.topic(),
+                explanation.topic(),
                 "receivers",
-                told.receivers().stream().map(RouteOperations::receiver).toList(),
+                explanation.receivers().stream().map(RouteOperations::receiver).toList(),
                 "excluded",
-                told.excluded().stream().map(RouteOperations::exclusion).toList(),
+                explanation.excluded().stream().map(RouteOperations::exclusion).toList(),
                 "path",
-                told.path(),
+                explanation.path(),
                 "estimatedLatencyMs",
-                Math.round(told.estimatedLatencyMs()),
+                Math.round(explanation.estimatedLatencyMs()),
                 "policy",
-                told.policy());
+                explanation.policy());
     }
 
     private static Map<String, Object> receiver(Explanation.Receiver receiver) {

@@ -38,12 +38,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Cache regions. Each operation runs inside the correlation id of its request. */
+/** The cache operations of one session. Each runs under the correlation id of its request. */
 public final class CacheOperations {
 
     private static final int SCAN = 1000;
 
-    /** The most bytes of values in the reply to an atomic operation that does not ask for them. */
+    /** Maximum bytes of values in an atomic operation's reply, unless the request asks for them. */
     private static final int MAX_UNREQUESTED_BYTES = 16 << 10;
 
     private static final Set<String> ENVELOPE =
@@ -82,22 +82,22 @@ public final class CacheOperations {
     /** An operation on a region. */
     @FunctionalInterface
     private interface RegionOperation {
-        void run(Target place, RequestFields fields, PendingReply answer);
+        void run(Target target, RequestFields fields, PendingReply answer);
     }
 
     private static ProtocolOperation<CacheOperations> in(RegionOperation operation) {
         return (handler, fields, answer) -> {
-            Target place = Target.of(handler.session, handler.reservations, fields);
-            Object before = Correlation.enter(place.correlation());
+            Target target = Target.of(handler.session, handler.reservations, fields);
+            Object before = Correlation.enter(target.correlation());
             try {
-                operation.run(place, fields, answer);
+                operation.run(target, fields, answer);
             } finally {
                 Correlation.leave(before);
             }
         };
     }
 
-    /** A request's region, and what ties it to others. */
+    /** The region and the correlation id of a request. */
     private record Target(
             SessionCore session,
             SessionReservations reservations,
@@ -117,7 +117,7 @@ public final class CacheOperations {
         }
     }
 
-    private static void region(Target place, RequestFields fields, PendingReply answer) {
+    private static void region(Target target, RequestFields fields, PendingReply answer) {
         RegionSpec spec =
                 new RegionSpec(
                         fields.choice("mode", RegionSpec.Mode.class, RegionSpec.Mode.INVALIDATION),
@@ -132,7 +132,7 @@ public final class CacheOperations {
                                 RegionSpec.Conflict.class,
                                 RegionSpec.Conflict.VECTOR_CLOCK),
                         fields.millis("refreshAfterMs"));
-        answer.ok("created", place.cache().configure(spec), "correlationId", place.correlation());
+        answer.ok("created", target.cache().configure(spec), "correlationId", target.correlation());
     }
 
     private static OptionalLong positive(RequestFields fields, String name) {
@@ -159,27 +159,28 @@ public final class CacheOperations {
                 fields.has("quality") ? fields.decimal("quality") : 0);
     }
 
-    private static void put(Target place, RequestFields fields, PendingReply answer) {
+    private static void put(Target target, RequestFields fields, PendingReply answer) {
         PutOptions options = options(fields);
         String key = fields.text("key");
         Payload value = fields.payload("value");
         Optional<String> reservation = fields.optionalText("reservation");
         PutReceipt receipt =
                 reservation.isPresent()
-                        ? keep(place, reservation.get(), key, value, options)
-                        : place.cache().put(key, value, options);
+                        ? keep(target, reservation.get(), key, value, options)
+                        : target.cache().put(key, value, options);
         answer.ok(
                 "stored", receipt.stored(),
                 "version", receipt.version(),
-                "correlationId", place.correlation());
+                "correlationId", target.correlation());
     }
 
     private static PutReceipt keep(
-            Target place, String id, String key, Payload value, PutOptions options) {
-        CacheReservation reserved = place.reservations().take(id, place.cache().region(), key);
+            Target target, String id, String key, Payload value, PutOptions options) {
+        CacheReservation reserved = target.reservations().take(id, target.cache().region(), key);
         boolean kept = reserved != null && reserved.keep(value, options);
         return new PutReceipt(
-                kept, place.cache().entry(key).map(entry -> entry.metadata().version()).orElse(0L));
+                kept,
+                target.cache().entry(key).map(entry -> entry.metadata().version()).orElse(0L));
     }
 
     private void release(RequestFields fields, PendingReply answer) {
@@ -192,22 +193,22 @@ public final class CacheOperations {
         answer.ok("released", reserved != null);
     }
 
-    private static void get(Target place, RequestFields fields, PendingReply answer) {
+    private static void get(Target target, RequestFields fields, PendingReply answer) {
         String key = fields.text("key");
         boolean metadata = fields.flag("metadata", false);
         List<@Nullable Object> reservation = List.of();
         Optional<Value> value;
         if (fields.flag("reserve", false)) {
             PutOptions options = options(fields);
-            CacheLookup found = place.cache().getOrReserve(key, options);
+            CacheLookup found = target.cache().getOrReserve(key, options);
             value = found.value();
             if (found.reservation().isPresent()) {
                 CacheReservation reserved = found.reservation().get();
                 reservation =
                         List.of(
                                 "reservation",
-                                place.reservations()
-                                        .add(place.cache().region(), key, options, reserved),
+                                target.reservations()
+                                        .add(target.cache().region(), key, options, reserved),
                                 "generation",
                                 reserved.generation());
             }
@@ -217,10 +218,10 @@ public final class CacheOperations {
                     throw fields.invalid(name, "it needs reserve: true");
                 }
             }
-            value = place.cache().get(key);
+            value = target.cache().get(key);
         }
         Optional<CacheEntry> entry =
-                metadata && value.isPresent() ? place.cache().entry(key) : Optional.empty();
+                metadata && value.isPresent() ? target.cache().entry(key) : Optional.empty();
         List<@Nullable Object> reply = new ArrayList<>(10);
         Collections.addAll(reply, "found", value.isPresent());
         if (value.isPresent()) {
@@ -228,10 +229,10 @@ public final class CacheOperations {
         }
         if (entry.isPresent()) {
             Collections.addAll(
-                    reply, "metadata", metadata(place.session(), entry.get().metadata()));
+                    reply, "metadata", metadata(target.session(), entry.get().metadata()));
         }
         reply.addAll(reservation);
-        Collections.addAll(reply, "correlationId", place.correlation());
+        Collections.addAll(reply, "correlationId", target.correlation());
         answer.ok(reply.toArray());
     }
 
@@ -245,15 +246,15 @@ public final class CacheOperations {
                 "costMs", WireValues.millis(metadata.cost()));
     }
 
-    private static void remove(Target place, RequestFields fields, PendingReply answer) {
+    private static void remove(Target target, RequestFields fields, PendingReply answer) {
         answer.ok(
                 "removed",
-                place.cache().remove(fields.text("key")),
+                target.cache().remove(fields.text("key")),
                 "correlationId",
-                place.correlation());
+                target.correlation());
     }
 
-    private static void invalidate(Target place, RequestFields fields, PendingReply answer) {
+    private static void invalidate(Target target, RequestFields fields, PendingReply answer) {
         List<String> given =
                 List.of("key", "pattern", "tag", "dependency").stream()
                         .filter(fields::has)
@@ -262,7 +263,7 @@ public final class CacheOperations {
             throw fields.invalid(
                     "key", "one of key, pattern, tag, dependency is needed, not " + given);
         }
-        CacheClient cache = place.cache();
+        CacheClient cache = target.cache();
         String what = fields.text(given.get(0));
         int count =
                 switch (given.get(0)) {
@@ -271,15 +272,15 @@ public final class CacheOperations {
                     case "tag" -> cache.invalidateTag(what);
                     default -> cache.invalidateDependency(what);
                 };
-        answer.ok("invalidated", count, "correlationId", place.correlation());
+        answer.ok("invalidated", count, "correlationId", target.correlation());
     }
 
-    private static void atomic(Target place, RequestFields fields, PendingReply answer) {
+    private static void atomic(Target target, RequestFields fields, PendingReply answer) {
         AtomicOperation operation =
                 fields.choice("operation", AtomicOperation.class)
                         .orElseThrow(() -> fields.invalid("operation", "it is missing"));
         AtomicResult result =
-                place.cache()
+                target.cache()
                         .atomic(
                                 fields.text("key"),
                                 operation,
@@ -300,7 +301,7 @@ public final class CacheOperations {
                 Collections.addAll(reply, "newValue", result.newValue());
             }
         }
-        Collections.addAll(reply, "correlationId", place.correlation());
+        Collections.addAll(reply, "correlationId", target.correlation());
         if (!result.reason().isEmpty()) {
             Collections.addAll(reply, "reason", result.reason());
         }
@@ -311,7 +312,7 @@ public final class CacheOperations {
         return value.payload().size();
     }
 
-    /** Which values the reply to an atomic operation has. */
+    /** The values to include in the reply to an atomic operation. */
     private enum Returned {
         NONE,
         OLD,
@@ -319,7 +320,7 @@ public final class CacheOperations {
         BOTH
     }
 
-    private static void structure(Target place, RequestFields fields, PendingReply answer) {
+    private static void structure(Target target, RequestFields fields, PendingReply answer) {
         StructureType type =
                 fields.choice("type", StructureType.class)
                         .orElseThrow(() -> fields.invalid("type", "it is missing"));
@@ -330,15 +331,17 @@ public final class CacheOperations {
             }
         }
         StructureResult result =
-                place.cache()
+                target.cache()
                         .structure(fields.text("key"), type, fields.text("operation"), arguments);
         answer.ok(
                 "result", result.result(),
                 "size", result.size(),
-                "correlationId", place.correlation());
+                "correlationId", target.correlation());
     }
 
-    /* Values are kept as text, all else is a tree; the codec of the client takes both. */
+    /*
+     * Value fields arrive as raw JSON and the others as trees; both become payloads.
+     */
     private static Object argument(RequestFields fields, String name) {
         return switch (name) {
             case "value", "member", "expected", "payload", "commands" -> fields.payload(name);
@@ -346,9 +349,9 @@ public final class CacheOperations {
         };
     }
 
-    private static void scan(Target place, RequestFields fields, PendingReply answer) {
+    private static void scan(Target target, RequestFields fields, PendingReply answer) {
         ScanPage page =
-                place.cache()
+                target.cache()
                         .scan(
                                 fields.text("pattern", "#"),
                                 fields.integer("limit", SCAN, 1),
@@ -357,27 +360,27 @@ public final class CacheOperations {
             answer.ok(
                     "keys", page.keys(),
                     "cursor", page.cursor().get(),
-                    "correlationId", place.correlation());
+                    "correlationId", target.correlation());
         } else {
-            answer.ok("keys", page.keys(), "correlationId", place.correlation());
+            answer.ok("keys", page.keys(), "correlationId", target.correlation());
         }
     }
 
-    private static void warm(Target place, RequestFields fields, PendingReply answer) {
+    private static void warm(Target target, RequestFields fields, PendingReply answer) {
         answer.okWhenDone(
-                place.cache().warmFromPeers(),
+                target.cache().warmFromPeers(),
                 end ->
                         new Object[] {
                             "peer", end.peer().orElse(null),
                             "fetched", end.fetched(),
                             "entries", end.entries(),
-                            "correlationId", place.correlation()
+                            "correlationId", target.correlation()
                         });
     }
 
-    private static void check(Target place, RequestFields fields, PendingReply answer) {
+    private static void check(Target target, RequestFields fields, PendingReply answer) {
         answer.okWhenDone(
-                place.cache().check(fields.flag("repair", false)),
+                target.cache().check(fields.flag("repair", false)),
                 check ->
                         new Object[] {
                             "keys", check.keys(),
@@ -390,7 +393,7 @@ public final class CacheOperations {
                             "repaired", check.repaired(),
                             "nodes", new TreeMap<>(check.nodes()),
                             "silent", new TreeSet<>(check.silent()),
-                            "correlationId", place.correlation()
+                            "correlationId", target.correlation()
                         });
     }
 
@@ -401,16 +404,16 @@ public final class CacheOperations {
                 "node", difference.node());
     }
 
-    private static void clear(Target place, RequestFields fields, PendingReply answer) {
-        answer.ok("cleared", place.cache().clear(), "correlationId", place.correlation());
+    private static void clear(Target target, RequestFields fields, PendingReply answer) {
+        answer.ok("cleared", target.cache().clear(), "correlationId", target.correlation());
     }
 
-    private static void removeRegion(Target place, RequestFields fields, PendingReply answer) {
-        answer.ok("removed", place.cache().removeRegion(), "correlationId", place.correlation());
+    private static void removeRegion(Target target, RequestFields fields, PendingReply answer) {
+        answer.ok("removed", target.cache().removeRegion(), "correlationId", target.correlation());
     }
 
-    private static void stats(Target place, RequestFields fields, PendingReply answer) {
-        CacheStats stats = place.cache().stats();
+    private static void stats(Target target, RequestFields fields, PendingReply answer) {
+        CacheStats stats = target.cache().stats();
         answer.ok(
                 "hits", stats.hits(),
                 "misses", stats.misses(),
@@ -423,6 +426,6 @@ public final class CacheOperations {
                 "expirations", stats.expirations(),
                 "invalidations", stats.invalidations(),
                 "memoryEvictions", stats.memoryEvictions(),
-                "correlationId", place.correlation());
+                "correlationId", target.correlation());
     }
 }

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places in the cache that are reserved for values which the client computes. They end with the
- * session, after a time, and, the oldest first, when there are too many.
+ * The cache reservations for values that a client is computing. A reservation ends with the session
+ * or on timeout; the oldest are evicted when there are too many.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -31,14 +31,14 @@ final class SessionReservations implements AutoCloseable {
     private Timers.@Nullable Timer timer;
 
     private record Held(
-            String region, String key, CacheReservation place, long characters, long since) {}
+            String region, String key, CacheReservation reservation, long characters, long since) {}
 
     SessionReservations(SessionHost host) {
         this.host = host;
     }
 
-    /** Files a place, and returns the id by which the client names it. */
-    String add(String region, String key, PutOptions options, CacheReservation place) {
+    /** Registers a reservation and returns its id for the client. */
+    String add(String region, String key, PutOptions options, CacheReservation reservation) {
         String id = host.ulids().next().toString();
         long size = key.length();
         for (String tag : options.tags()) {
@@ -47,33 +47,33 @@ final class SessionReservations implements AutoCloseable {
         for (String input : options.dependsOn()) {
             size += input.length();
         }
-        List<Held> over = new ArrayList<>();
+        List<Held> ended = new ArrayList<>();
         synchronized (this) {
-            Held held = new Held(region, key, place, size, host.platform().clock().nanos());
+            Held held = new Held(region, key, reservation, size, host.platform().clock().nanos());
             open.put(id, held);
             characters += size;
-            removeEldest(over);
+            removeEldest(ended);
             if (closed) {
-                over.add(held);
+                ended.add(held);
             } else if (timer == null) {
                 timer = host.platform().timers().schedule(LIFETIME, this::expire);
             }
         }
-        over.forEach(held -> held.place().close());
+        ended.forEach(held -> held.reservation().close());
         return id;
     }
 
-    private void removeEldest(List<Held> over) {
+    private void removeEldest(List<Held> ended) {
         Iterator<Held> eldest = open.values().iterator();
         while (open.size() > MAX_RESERVATIONS || characters > MAX_CHARACTERS && open.size() > 1) {
             Held held = eldest.next();
             eldest.remove();
             characters -= held.characters();
-            over.add(held);
+            ended.add(held);
         }
     }
 
-    /** Takes out the place of that id; null if it has ended or is that of another key. */
+    /** Removes and returns a reservation, or null if it has ended or belongs to another key. */
     @Nullable CacheReservation take(String id, String region, String key) {
         Held held;
         synchronized (this) {
@@ -84,11 +84,11 @@ final class SessionReservations implements AutoCloseable {
             open.remove(id);
             characters -= held.characters();
         }
-        return held.place();
+        return held.reservation();
     }
 
     private void expire() {
-        List<Held> over = new ArrayList<>();
+        List<Held> ended = new ArrayList<>();
         synchronized (this) {
             long now = host.platform().clock().nanos();
             Iterator<Held> eldest = open.values().iterator();
@@ -99,7 +99,7 @@ final class SessionReservations implements AutoCloseable {
                 if (left == 0) {
                     eldest.remove();
                     characters -= held.characters();
-                    over.add(held);
+                    ended.add(held);
                 }
             }
             timer =
@@ -109,20 +109,20 @@ final class SessionReservations implements AutoCloseable {
                                     .timers()
                                     .schedule(Duration.ofNanos(left), this::expire);
         }
-        over.forEach(held -> held.place().close());
+        ended.forEach(held -> held.reservation().close());
     }
 
     @Override
     public void close() {
-        List<Held> over;
+        List<Held> ended;
         synchronized (this) {
             closed = true;
-            over = List.copyOf(open.values());
+            ended = List.copyOf(open.values());
             open.clear();
             if (timer != null) {
                 timer.cancel();
             }
         }
-        over.forEach(held -> held.place().close());
+        ended.forEach(held -> held.reservation().close());
     }
 }

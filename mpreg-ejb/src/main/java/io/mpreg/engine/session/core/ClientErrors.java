@@ -2,19 +2,18 @@ package io.mpreg.engine.session.core;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.time.UlidSource;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * What a client is told about failures. Of one that nobody foresaw it learns an incident id, under
- * which the log has the rest.
+ * Translates failures into errors for clients. An unexpected failure is logged under an incident
+ * id, and the client gets only that id.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -28,13 +27,8 @@ final class ClientErrors {
         this.ulids = ulids;
     }
 
-    /** The failure as the client is told it. */
     MpregException toClientError(Throwable failure, String op) {
-        Throwable cause = failure;
-        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof MpregException known) {
             return translate(known, op);
         }

@@ -6,10 +6,10 @@ import io.mpreg.wire.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a client about something that was no request.
+ * An error about input that never became an open request.
  *
- * @param id the id that it had nevertheless
- * @param op its operation; empty if there was none
+ * @param id the request id, if one could be read
+ * @param op the operation; empty if unknown
  */
 record ErrorMessage(MpregException failure, @Nullable String id, String op) implements Outgoing {
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way to its one reply.
+ * The reply to one request, from the request's arrival until the reply is written.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; the first reply counts.
  */
@@ -36,9 +36,7 @@ public final class PendingReply implements Outgoing {
     private volatile @Nullable Object reply;
     private volatile @Nullable Runnable onAbandon;
 
-    /**
-     * @param started when the request came, by the clock's nanoseconds
-     */
+    /** Creates the reply to a request that arrived at {@code started}, in monotonic nanoseconds. */
     public PendingReply(SessionCore session, String id, String op, long started) {
         this.session = session;
         this.id = id;
@@ -46,7 +44,7 @@ public final class PendingReply implements Outgoing {
         this.started = started;
     }
 
-    /** That to a request which came in a compact form, under a number. */
+    /** Creates the reply to a compact request, whose id is a number. */
     public static PendingReply compact(SessionCore session, long number, String op, long started) {
         return new PendingReply(session, Long.toString(number, Character.MAX_RADIX), op, started);
     }
@@ -55,7 +53,6 @@ public final class PendingReply implements Outgoing {
         return id;
     }
 
-    /** Its end says nothing about the health of the node. */
     void excludeFromBreaker() {
         affectsBreaker = false;
     }
@@ -68,7 +65,7 @@ public final class PendingReply implements Outgoing {
         return started;
     }
 
-    /** Replies that it was done, with these fields: name, value, name, value. */
+    /** Replies with success. The fields alternate between names and values. */
     public void ok(@Nullable Object... fields) {
         if (REPLY.compareAndSet(this, null, fields)) {
             long sum = ENVELOPE + id.length();
@@ -81,10 +78,10 @@ public final class PendingReply implements Outgoing {
     }
 
     /**
-     * Replies with what became of a call that came in its compact form.
+     * Replies to a compact call.
      *
-     * @param number the request's id
-     * @param result of one command
+     * @param number the request id
+     * @param result a result with exactly one command
      */
     public void callResult(long number, RpcResult result) {
         CallResult called =
@@ -95,7 +92,7 @@ public final class PendingReply implements Outgoing {
         }
     }
 
-    /** Replies that it failed. */
+    /** Replies with an error. */
     public void fail(Throwable failure) {
         MpregException known = session.host().failures().toClientError(failure, op);
         if (REPLY.compareAndSet(this, null, known)) {
@@ -104,7 +101,7 @@ public final class PendingReply implements Outgoing {
         }
     }
 
-    /** Replies that it was not begun, which counts for nothing. */
+    /** Refuses the request without counting it towards the connection's health. */
     void refuse(MpregException refusal) {
         if (REPLY.compareAndSet(this, null, refusal)) {
             size = size(refusal);
@@ -112,7 +109,7 @@ public final class PendingReply implements Outgoing {
         }
     }
 
-    /** Takes an error in place of its reply, which is not in the outbox yet. */
+    /** Replaces the reply with an error. The reply must not be in the outbox yet. */
     void replace(MpregException with) {
         reply = with;
         size = size(with);
@@ -141,12 +138,12 @@ public final class PendingReply implements Outgoing {
                 });
     }
 
-    /** What to do when nobody waits for the reply any more. */
+    /** Sets the action to run if the session ends before the reply. */
     public void onAbandon(Runnable action) {
         onAbandon = action;
     }
 
-    /** Nobody waits any more. */
+    /** Gives the request up, unless it has been answered. */
     void abandon() {
         Runnable action = onAbandon;
         if (REPLY.compareAndSet(this, null, this) && action != null) {
@@ -210,7 +207,7 @@ public final class PendingReply implements Outgoing {
         out.end();
     }
 
-    /** An error, in reply to a request or to something that was none. */
+    /** Writes an error, with the request id if there is one. */
     static void writeError(JsonWriter out, @Nullable String id, MpregException failure, String op) {
         Map<String, Object> details = new LinkedHashMap<>(failure.details());
         if (failure.code() == ErrorCode.BAD_REQUEST) {

@@ -5,9 +5,9 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
 
 /**
- * Puts the name of a session's user on what it sends, and takes off any other.
+ * Sets the principal header on a client's messages, discarding any value that the client supplied.
  *
- * @param principal the user, as the server has authenticated them; empty for nobody
+ * @param principal the authenticated user's name; empty if anonymous
  */
 public record PrincipalHeader(String principal) {
 

@@ -1,18 +1,18 @@
 package io.mpreg.engine.session.core;
 
 /**
- * Carries out one operation of the protocol.
+ * One operation of the client protocol.
  *
- * @param <H> the part of a session that it belongs to
+ * @param <H> the handler that it runs on
  */
 @FunctionalInterface
 public interface ProtocolOperation<H> {
 
     /**
-     * Carries a request out, or begins to.
+     * Executes or starts a request.
      *
-     * @param answer takes the reply, now or later
-     * @throws RuntimeException what the reply should tell instead
+     * @param answer receives the reply, now or later
+     * @throws RuntimeException to reply with an error
      */
     void run(H handler, RequestFields fields, PendingReply answer);
 }

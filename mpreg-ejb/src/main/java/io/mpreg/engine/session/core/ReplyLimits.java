@@ -6,15 +6,14 @@ import io.mpreg.engine.memory.MemoryAccount;
 import java.util.Map;
 
 /**
- * The way of replies to the outbox of a session. One that is too long for a frame, for the memory
- * of the node, or for what waits already, becomes an error that says what to ask for instead; the
- * connection goes on.
+ * Enforces the size limits of replies. A reply that does not fit a frame, the node's memory or the
+ * outbox becomes an error with advice, and the connection stays open.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class ReplyLimits {
 
-    /** Shorter ones take their way without a question. */
+    /** Replies up to this size skip the checks. */
     private static final int UNCHECKED_BYTES = 64 << 10;
 
     private static final String PAGING_ADVICE = "ask for fewer at a time with 'limit'";
@@ -50,7 +49,7 @@ final class ReplyLimits {
         } else if (!account.reserve(size)) {
             answer.replace(noRoom(answer.op(), size, "the memory of the node (mpreg.node.memory)"));
         } else {
-            // The outbox books what it takes by itself.
+            // The outbox does its own accounting, so this reservation is only a probe.
             try {
                 if (session.offer(answer)) {
                     return;
@@ -69,9 +68,9 @@ final class ReplyLimits {
         session.send(answer, true);
     }
 
-    /** The error in place of a reply of so many bytes that no frame takes. */
+    /** Builds the error for a reply that exceeds the frame limit. */
     MpregException tooLong(String op, int size) {
-        int most = session.host().settings().maxReply();
+        int limit = session.host().settings().maxReply();
         return MpregException.of(
                 ErrorCode.PAYLOAD_TOO_LARGE,
                 "'"
@@ -79,13 +78,15 @@ final class ReplyLimits {
                         + "' was carried out, but its reply has "
                         + size
                         + " bytes, and the node sends at most "
-                        + most
+                        + limit
                         + ": "
                         + ADVICE.getOrDefault(op, "ask for less at a time"),
-                Map.of("limit", most, "bytes", size));
+                Map.of("limit", limit, "bytes", size));
     }
 
-    /* Not MPREG-1429, which says that nothing was done: to repeat it would do it twice. */
+    /*
+     * Not MPREG-1429: that code promises that nothing was done, so the client would retry.
+     */
     private static MpregException noRoom(String op, int size, String where) {
         return MpregException.of(
                 ErrorCode.PAYLOAD_TOO_LARGE,

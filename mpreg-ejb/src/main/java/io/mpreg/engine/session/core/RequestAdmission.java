@@ -11,14 +11,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of a session that are open, and the decision whether another one may begin: it needs
- * an id of its own, a place among the open ones, and a breaker that lets it through.
+ * Tracks the open requests of a session and admits new ones. A request needs an unused id, a free
+ * slot and the circuit breaker's consent.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class RequestAdmission {
 
-    /** When a client that has too much under way may go on. */
+    /** Retry delay for a client with too many open requests. */
     private static final long RETRY_AFTER_MS = 50;
 
     private final SessionCore session;
@@ -29,11 +29,11 @@ public final class RequestAdmission {
         this.session = session;
     }
 
-    /** Files a request among the open ones, or refuses it. */
+    /** Registers a request as open, or refuses it and returns false. */
     public boolean admit(PendingReply answer, BreakerRule rule) {
-        int most = session.host().settings().openRequests();
-        if (open.size() >= most) {
-            refuse(answer, most);
+        int limit = session.host().settings().openRequests();
+        if (open.size() >= limit) {
+            refuse(answer, limit);
             return false;
         }
         refused.setPlain(0);
@@ -73,7 +73,9 @@ public final class RequestAdmission {
         return true;
     }
 
-    /* Null if the breaker lets it through. */
+    /*
+     * Returns null if the breaker admits the request.
+     */
     private @Nullable MpregException refusal(BreakerRule rule) {
         CircuitBreaker breaker = session.health().breaker();
         if (breaker.isClosed() || rule == BreakerRule.ALWAYS) {
@@ -102,47 +104,50 @@ public final class RequestAdmission {
                         wait));
     }
 
-    /* A client that goes on although it is told that it has too much under way ignores it. */
-    private void refuse(PendingReply answer, int most) {
+    /*
+     * Also disconnects a client that keeps ignoring these refusals.
+     */
+    private void refuse(PendingReply answer, int limit) {
         answer.fail(
                 MpregLimitException.refusal(
-                        "more than " + most + " requests are open", most, RETRY_AFTER_MS));
-        if (refused.incrementAndGet() > most) {
+                        "more than " + limit + " requests are open", limit, RETRY_AFTER_MS));
+        if (refused.incrementAndGet() > limit) {
             session.close(
                     CloseCode.POLICY,
-                    "more than " + most + " requests beyond the limit of open ones");
+                    "more than " + limit + " requests beyond the limit of open ones");
         }
     }
 
     /**
-     * A request is answered. The entry may be another's: that of the request whose id it wanted.
+     * Removes an answered request. A request refused for a duplicate id leaves the original in
+     * place.
      */
     void ended(PendingReply answer) {
         open.remove(answer.id(), answer);
     }
 
     /**
-     * Lets the client register something.
+     * Checks that the client may add a registration.
      *
-     * @param what names such things
-     * @param present those that it has
-     * @param id that of the one it wants; another one under it makes room for it
-     * @throws MpregLimitException if it has as many as one may have
+     * @param what the kind of registration, in the plural
+     * @param present the client's registrations of that kind
+     * @param id the new id; replacing a registration is always allowed
+     * @throws MpregLimitException if the limit is reached
      */
     public void checkRegistrationLimit(String what, Map<String, ?> present, String id) {
-        int most = session.host().settings().registrations();
-        if (present.size() >= most && !present.containsKey(id)) {
+        int limit = session.host().settings().registrations();
+        if (present.size() >= limit && !present.containsKey(id)) {
             throw MpregLimitException.of(
                     "this connection has "
-                            + most
+                            + limit
                             + " "
                             + what
                             + ", the most that one may have (mpreg.transport.registrations)",
-                    most);
+                    limit);
         }
     }
 
-    /** Nobody waits for replies any more. */
+    /** Abandons all open requests. */
     void abandon() {
         open.values().forEach(PendingReply::abandon);
         open.clear();

@@ -23,15 +23,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a request, or of an object inside one. A field of the wrong type fails with {@link
- * io.mpreg.api.ErrorCode#BAD_REQUEST} and names it; a field that is null counts as absent.
+ * Typed access to the fields of a request or of a nested object. A wrong type causes a {@link
+ * io.mpreg.api.ErrorCode#BAD_REQUEST} that names the field. Null counts as absent.
  *
- * @param place what stands before a field's name in errors, such as {@code commands[0].}
- * @param values the fields as they were parsed
+ * @param place the prefix of field names in errors, such as {@code commands[0].}
+ * @param values the parsed fields
  */
 public record RequestFields(String place, Map<?, ?> values) {
 
-    /** How far the digits of a number may reach to be taken for a whole one. */
+    /** Maximum precision and scale of a decimal that is converted to an integer. */
     private static final int MAX_DIGITS = 20;
 
     /** Ids that clients choose, which the node keeps and sends back. */
@@ -113,7 +113,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return has(name) ? Optional.of(requiredMillis(name)) : Optional.empty();
     }
 
-    /** A time limit, which must leave some time. */
+    /** Reads a positive duration in milliseconds. */
     public Optional<Duration> timeout(String name) {
         Optional<Duration> limit = millis(name);
         if (limit.isPresent() && limit.get().isZero()) {
@@ -134,7 +134,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return Duration.ofMillis(Math.min(value, MAX_MILLIS));
     }
 
-    /** A point in time: a text, or milliseconds since 1970. */
+    /** Reads an instant, given as text or as epoch milliseconds. */
     public Optional<Instant> instant(String name) {
         try {
             return values.get(name) instanceof Number
@@ -173,7 +173,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return choice(name, type).orElse(absent);
     }
 
-    /** The payload of a value; JSON null if the field is absent. */
+    /** Reads a payload. An absent field yields JSON null. */
     public Payload payload(String name) {
         try {
             return Payloads.fromFrame(values.get(name));
@@ -182,7 +182,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         }
     }
 
-    /** The text of a field that was kept as such; absent if it is null. */
+    /** Reads a field that the parser kept as raw JSON. Null counts as absent. */
     public Optional<RawJson> raw(String name) {
         Object value = values.get(name);
         return value instanceof RawJson raw && !isNull(raw) ? Optional.of(raw) : Optional.empty();
@@ -203,7 +203,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return texts;
     }
 
-    /** Patterns of topics; an error names the one that is none. */
+    /** Reads topic patterns. An error names the invalid element. */
     public List<String> patterns(String name) {
         List<String> patterns = texts(name);
         for (int i = 0; i < patterns.size(); i++) {
@@ -213,7 +213,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return patterns;
     }
 
-    /** Checks what a field says, so that an error names that field. */
+    /** Runs a check and attributes its failure to the field. */
     public void validate(String name, Runnable check) {
         try {
             check.run();
@@ -227,7 +227,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return field(name, List.class, "a list").orElse(List.of());
     }
 
-    /** Names and strings, such as headers. */
+    /** Reads an object of strings, such as headers. */
     public Map<String, String> strings(String name) {
         Map<?, ?> object = field(name, Map.class, "an object").orElse(Map.of());
         if (object.isEmpty()) {
@@ -260,7 +260,7 @@ public record RequestFields(String place, Map<?, ?> values) {
         return objects;
     }
 
-    /** The headers, with the correlation id if one is given beside them. */
+    /** Reads the headers and adds the request's correlation id, if any. */
     public Headers headers() {
         Map<String, String> given = strings("headers");
         Headers headers = given.isEmpty() ? Headers.NONE : new Headers(given);

@@ -6,7 +6,8 @@ import io.mpreg.engine.transport.LinkHealth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the requests of one session go, for itself and for all sessions of the node.
+ * Records request outcomes in the health of both the session and the node. Start times are
+ * nanoseconds of the monotonic clock.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -26,14 +27,14 @@ public final class RequestHealth {
         return own;
     }
 
-    /** So many requests have ended well that came then. */
+    /** Records several successful requests with the same start time. */
     public void completed(int count, long started) {
         long now = clock.nanos();
         own.completed(count, now - started, now);
         all.completed(count, now - started, now);
     }
 
-    /** A request has ended that came then. */
+    /** Records a request, also in the breaker. */
     public void completed(boolean good, long started) {
         long now = clock.nanos();
         own.completed(good, now - started, now);
@@ -41,24 +42,24 @@ public final class RequestHealth {
     }
 
     /**
-     * A request has ended that came then.
+     * Records a request by its error code.
      *
-     * @param failure null if it went well
-     * @param proves whether the breaker learns from it
+     * @param failure null on success
+     * @param affectsBreaker whether the outcome may affect the breaker
      */
-    void ended(@Nullable ErrorCode failure, long started, boolean proves) {
-        if (proves && (failure == null || LinkHealth.isFailureOfNode(failure))) {
+    void ended(@Nullable ErrorCode failure, long started, boolean affectsBreaker) {
+        if (affectsBreaker && (failure == null || LinkHealth.isFailureOfNode(failure))) {
             completed(failure == null, started);
             return;
         }
         recordWithoutBreaker(
                 failure == null || !LinkHealth.isFault(failure), clock.nanos() - started);
-        if (proves) {
+        if (affectsBreaker) {
             own.breaker().ignored();
         }
     }
 
-    /** What was asked of the client has ended after so long; the breaker is about the node. */
+    /** Records an outcome that says nothing about the node, such as an invocation at the client. */
     public void recordWithoutBreaker(boolean good, long nanos) {
         long now = clock.nanos();
         own.recordWithoutBreaker(good, nanos, now);

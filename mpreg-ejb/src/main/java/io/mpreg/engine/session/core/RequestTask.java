@@ -9,14 +9,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A part of the work for a request.
+ * A request that waits for a worker.
  *
- * @param action does the work
- * @param refusal answers the request if there is no thread for it, or if it throws
+ * @param action executes the request
+ * @param refusal answers the request if no thread is available or the action throws
  */
 record RequestTask(Runnable action, Consumer<Throwable> refusal) implements Runnable {
 
-    /** Requests that run before others get the thread. */
+    /** Number of requests after which the thread is given back. */
     private static final int PER_TURN = 64;
 
     /** Refuses requests for which the workers have no thread. */
@@ -31,8 +31,8 @@ record RequestTask(Runnable action, Consumer<Throwable> refusal) implements Runn
     private static final Logger LOG = System.getLogger(RequestTask.class.getName());
 
     /**
-     * Runs the requests of one session that may block, and those that came behind them. {@link
-     * RequestAdmission} bounds their number.
+     * Creates the executor for a session's blocking requests and the requests queued behind them.
+     * {@link RequestAdmission} bounds JSON requests and compact calls.
      */
     static SerialExecutor<RequestTask> inOrder(Executor workers) {
         return new SerialExecutor<>(workers, PER_TURN, Integer.MAX_VALUE, HANDLER);

@@ -30,10 +30,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's side of one connection or bridge: takes frames of {@code mpreg.v1.json}, carries out
- * what they ask for, and sends what the client is to know.
+ * The part of a session that all operations share: identity, request order, sending and closing.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Nothing that is called here blocks.
+ * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class SessionCore {
 
@@ -96,37 +95,32 @@ public final class SessionCore {
         recordEvent("transport.opened", Map.of("caller", caller.application()));
     }
 
-    /** Begins to look after the other end. */
+    /** Starts the heartbeat. */
     public void start() {
         heartbeat.start();
     }
 
-    /** The session's id, as the monitor shows it. */
     public String id() {
         return id;
     }
 
-    /** What the client calls itself; empty if it has not said. */
+    /** Returns the name that the client gave in {@code hello}, or an empty string. */
     public String name() {
         return name;
     }
 
-    /** The client says what it is called. */
     public void rename(String by) {
         name = RequestFields.shortened(by);
     }
 
-    /** On whose behalf it acts. */
     public Caller caller() {
         return caller;
     }
 
-    /** How its requests go. */
     public LinkHealth health() {
         return requests.own();
     }
 
-    /** Takes note of how its requests go. */
     public RequestHealth requests() {
         return requests;
     }
@@ -135,7 +129,6 @@ public final class SessionCore {
         return replies;
     }
 
-    /** Decides which requests may begin. */
     public RequestAdmission admission() {
         return admission;
     }
@@ -148,7 +141,6 @@ public final class SessionCore {
         return client;
     }
 
-    /** Goes on everything that it sends. */
     public PrincipalHeader principalHeader() {
         return principalHeader;
     }
@@ -161,17 +153,17 @@ public final class SessionCore {
         return closed.get();
     }
 
-    /** A message of the compact form was one. */
+    /** Resets the count of consecutive malformed frames. */
     public void wellFormed() {
         malformed.setPlain(0);
     }
 
-    /** Refuses a request that came in a compact form. */
+    /** Answers a compact request with an error. */
     public void refuse(long number, String op, long started, Throwable failure) {
         PendingReply.compact(this, number, op, started).fail(failure);
     }
 
-    /** Whether a request that does not block may start at once. */
+    /** Returns whether a non-blocking request may start immediately. */
     public boolean isIdle() {
         return blocking.isIdle();
     }
@@ -190,12 +182,12 @@ public final class SessionCore {
         blocking.offer(new RequestTask(action, refusal));
     }
 
-    /** The other end has answered a ping. */
+    /** Records a frame or a pong for the heartbeat. */
     public void peerIsAlive() {
         heartbeat.heard();
     }
 
-    /** Does what a request asks for; a failure is its reply. */
+    /** Runs a request. Anything it throws becomes the reply. */
     public void execute(PendingReply answer, Runnable action) {
         if (closed.get()) {
             return;
@@ -208,33 +200,33 @@ public final class SessionCore {
     }
 
     /**
-     * A request has its reply.
+     * Records a request's outcome and sends its reply.
      *
-     * @param failure null if it went well
-     * @param proves whether the breaker learns from it
+     * @param failure null on success
+     * @param affectsBreaker whether the outcome may affect the breaker
      */
-    void answered(PendingReply answer, @Nullable ErrorCode failure, boolean proves) {
+    void answered(PendingReply answer, @Nullable ErrorCode failure, boolean affectsBreaker) {
         admission.ended(answer);
-        requests.ended(failure, answer.started(), proves);
+        requests.ended(failure, answer.started(), affectsBreaker);
         replies.send(answer);
     }
 
-    /** A request was not begun. */
+    /** Sends the reply to a request that was never started. */
     void refused(PendingReply answer) {
         admission.ended(answer);
         send(answer, true);
     }
 
-    /** Sends something, or ends the session if the client does not read. */
-    public void send(Outgoing message, boolean first) {
+    /** Sends a message, or ends the session if the outbox is full. */
+    public void send(Outgoing message, boolean urgent) {
         try {
-            closeIfOverflowed(host.cork().offer(outbox, message, first));
+            closeIfOverflowed(host.cork().offer(outbox, message, urgent));
         } catch (RuntimeException | Error e) {
             abort(e);
         }
     }
 
-    /** Sends a reply if there is room for it; false if not. */
+    /** Sends a reply, or returns false if the outbox has no room for it. */
     boolean offer(PendingReply answer) {
         try {
             return host.cork().offer(outbox, answer, true);
@@ -244,7 +236,7 @@ public final class SessionCore {
         }
     }
 
-    /** Sends pushes, along with others that are about to follow. */
+    /** Sends publications to a subscription. The first {@code replayed} come from the backlog. */
     public void push(Recipient to, IntFunction<UnifiedMessage> messages, int count, int replayed) {
         try {
             closeIfOverflowed(outbox.hold(to, messages, count, replayed));
@@ -254,8 +246,9 @@ public final class SessionCore {
         }
     }
 
-    /* Something that the client counts on was not sent: it has to learn that this is over, whatever
-     * else fails when memory is short. */
+    /*
+     * Ends the session after a message was lost. Closes the channel first, because the other steps may fail when memory is short.
+     */
     public void abort(Throwable failure) {
         try {
             channel.close(CloseCode.INTERNAL_ERROR, "the node failed; connect again");
@@ -270,15 +263,14 @@ public final class SessionCore {
         }
     }
 
-    /** Whether it speaks the compact form. */
     public boolean isBinary() {
         return dialect == Dialect.BINARY;
     }
 
     /**
-     * Notes what the client knows of the compact form, beyond its first version.
+     * Records the optional binary features that the client supports.
      *
-     * @param packFrom from how many bytes on it wants messages packed; 0 for none
+     * @param packFrom minimum size of messages to compress; 0 disables compression
      */
     public void features(Set<String> known, int packFrom) {
         features = known;
@@ -291,7 +283,6 @@ public final class SessionCore {
                                 : Integer.MAX_VALUE));
     }
 
-    /** Whether the client knows a feature. */
     public boolean supports(String feature) {
         return features.contains(feature);
     }
@@ -319,31 +310,31 @@ public final class SessionCore {
         recordEvent("transport.breaker", Map.of("breaker", health().breaker().mode().name()));
     }
 
-    /** A frame is none. */
+    /** Reports a malformed frame to the client and counts it. */
     public void malformed(MpregException failure) {
         sendError(failure, null, "");
         countFrame(false);
     }
 
-    /** Counts frames that held no request at all. */
+    /** Counts consecutive frames without a request, and ends the session at the limit. */
     public void countFrame(boolean requested) {
         if (requested) {
             malformed.setPlain(0);
             return;
         }
         host.counts().malformed();
-        int most = host.settings().malformedFrames();
-        if (malformed.incrementAndGet() >= most) {
-            close(CloseCode.POLICY, most + " malformed frames in a row");
+        int limit = host.settings().malformedFrames();
+        if (malformed.incrementAndGet() >= limit) {
+            close(CloseCode.POLICY, limit + " malformed frames in a row");
         }
     }
 
-    /** Complains about something that has no reply. */
+    /** Sends an error that belongs to no request. */
     public void sendError(MpregException failure, String op) {
         sendError(failure, null, op);
     }
 
-    /** Complains about a request whose id may be known. */
+    /** Sends an error, with the request id if it is known. */
     public void sendError(MpregException failure, @Nullable String id, String op) {
         send(new ErrorMessage(failure, id, op), true);
     }
@@ -356,7 +347,7 @@ public final class SessionCore {
         }
     }
 
-    /** Ends the session from the node's side; all is done when this returns. */
+    /** Ends the session from the node's side and cleans up on the calling thread. */
     public void stop(int code, String reason) {
         if (markClosed(reason)) {
             channel.close(code, reason);
@@ -365,8 +356,8 @@ public final class SessionCore {
     }
 
     /**
-     * The connection has ended: subscriptions and consumers end, functions are withdrawn, what they
-     * were running counts as lost, and open requests are given up.
+     * Handles the end of the connection. Subscriptions, consumers and functions are removed,
+     * running invocations count as lost, and open requests are abandoned.
      */
     public void closed(String reason) {
         if (markClosed(reason)) {
@@ -378,7 +369,7 @@ public final class SessionCore {
         if (!closed.compareAndSet(false, true)) {
             return false;
         }
-        // What the frames before have asked for is answered before the end.
+        // Flush the replies to earlier frames first.
         host.cork().release();
         outbox.close();
         releaseMemory.run();

@@ -8,8 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks now and then whether the other end of a session is still there: it must have sent a frame
- * or answered a ping.
+ * Pings the client periodically, and ends the session if it sends neither frames nor pongs.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -27,7 +26,6 @@ final class SessionHeartbeat {
         this.session = session;
     }
 
-    /** Begins to look. */
     void start() {
         heard = true;
         schedule();
@@ -59,7 +57,7 @@ final class SessionHeartbeat {
     }
 
     private void beat() {
-        // First, so that nothing that this one meets ends them.
+        // Reschedule first, so that a failure below does not stop the heartbeat.
         schedule();
         missed = heard ? 0 : missed + 1;
         heard = false;

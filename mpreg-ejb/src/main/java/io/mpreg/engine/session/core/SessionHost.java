@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the sessions of a node have in common.
+ * The services and state that all sessions of a node share.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -84,7 +84,7 @@ public final class SessionHost {
         return memory;
     }
 
-    /** The account of the bytes that wait for connections. */
+    /** Returns the memory account for outboxes and incomplete input. */
     public MemoryAccount connectionMemory() {
         return connectionMemory;
     }
@@ -93,7 +93,7 @@ public final class SessionHost {
         return failures;
     }
 
-    /** The sessions that are open. */
+    /** Returns the live set of open sessions. */
     public Set<SessionCore> sessions() {
         return sessions;
     }
@@ -102,7 +102,6 @@ public final class SessionHost {
         return counts;
     }
 
-    /** Keeps together what handling one frame makes. */
     public Cork cork() {
         return cork;
     }
@@ -111,17 +110,17 @@ public final class SessionHost {
         return timestamps;
     }
 
-    /** What clients were asked to do, and how that ended. */
+    /** Returns the tracker of invocations sent to clients. */
     public CorrelationTracker<Long> tracker() {
         return tracker;
     }
 
-    /** The id of another invocation of a client's function. */
+    /** Returns a new invocation id. */
     public long nextInvocation() {
         return invocations.incrementAndGet();
     }
 
-    /** How the requests of all sessions go. */
+    /** Returns the combined health of all sessions. */
     public LinkHealth health() {
         return health;
     }

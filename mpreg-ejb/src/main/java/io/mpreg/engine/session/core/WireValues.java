@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values of the API as they stand in frames. */
+/** Converts between API values and their JSON form. */
 public final class WireValues {
 
     private WireValues() {}
 
-    /** An object of these fields: name, value, name, value; those that are null are left out. */
+    /** Builds an object from alternating names and values, omitting null values. */
     public static Map<String, Object> object(@Nullable Object... fields) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
@@ -31,7 +31,7 @@ public final class WireValues {
         return object;
     }
 
-    /** One value: payloads in their form, all else as it is. */
+    /** Converts a payload to its JSON form; other values pass unchanged. */
     static @Nullable Object value(@Nullable Object value) {
         if (value instanceof Payload payload) {
             return Payloads.toFrame(payload);
@@ -39,7 +39,7 @@ public final class WireValues {
         return value instanceof Value carried ? Payloads.toFrame(carried.payload()) : value;
     }
 
-    /** The fields of an object: name, value, name, value. */
+    /** Flattens an object into alternating names and values. */
     public static @Nullable Object[] fields(Map<String, @Nullable Object> object) {
         Object[] fields = new Object[2 * object.size()];
         int at = 0;
@@ -50,21 +50,18 @@ public final class WireValues {
         return fields;
     }
 
-    /** Values by name. */
     public static Map<String, Object> values(Map<String, Value> values) {
         Map<String, Object> frames = new LinkedHashMap<>();
         values.forEach((name, value) -> frames.put(name, Payloads.toFrame(value.payload())));
         return frames;
     }
 
-    /** Values in their order. */
     public static List<Object> values(List<Value> values) {
         List<Object> frames = new ArrayList<>(values.size());
         values.forEach(value -> frames.add(Payloads.toFrame(value.payload())));
         return frames;
     }
 
-    /** Whole milliseconds. */
     public static long millis(Duration time) {
         return time.toMillis();
     }

@@ -6,10 +6,10 @@ import io.mpreg.wire.bin.QueueForm;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
- * The reply to an acknowledgement that came in its compact form.
+ * The reply to a compact acknowledgement.
  *
- * @param number the request's id
- * @param count how many deliveries it settled
+ * @param number the request id
+ * @param count the number of settled deliveries
  */
 record AckReply(long number, long count) implements Outgoing {
 

@@ -7,11 +7,11 @@ import io.mpreg.wire.json.JsonWriter;
 import java.util.BitSet;
 
 /**
- * The reply to several acknowledgements that came as one message.
+ * The reply to a batch of compact acknowledgements.
  *
- * @param number the request's id
- * @param count how many there were
- * @param failed those that settled nothing, by their places
+ * @param number the request id
+ * @param count the size of the batch
+ * @param failed the indexes of acknowledgements that settled nothing
  */
 record BatchAckReply(long number, int count, BitSet failed) implements Outgoing {
 

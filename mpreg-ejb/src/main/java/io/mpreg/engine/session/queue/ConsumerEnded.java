@@ -5,11 +5,8 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.json.JsonWriter;
 
-/**
- * Tells a client that one of its consumers has ended since its queue was deleted, behind the last
- * delivery.
- */
-record ConsumerEnded(ConsumerFeed intake, MpregException why) implements Outgoing {
+/** The notice that a consumer's queue was deleted. It follows the last delivery. */
+record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing {
 
     private static final int ENVELOPE = 140;
     private static final String DELETED = "DELETED";
@@ -17,21 +14,21 @@ record ConsumerEnded(ConsumerFeed intake, MpregException why) implements Outgoin
     @Override
     public int size() {
         return ENVELOPE
-                + intake.id().length()
+                + feed.id().length()
                 + String.valueOf(why.getMessage()).length()
                 + SizeEstimate.of(why.details());
     }
 
     @Override
     public boolean isWanted() {
-        return intake.isLive();
+        return feed.isLive();
     }
 
     @Override
     public void write(JsonWriter out) {
         out.begin()
                 .field("op", "consumer.ended")
-                .field("consumer", intake.id())
+                .field("consumer", feed.id())
                 .field("reason", DELETED)
                 .field("code", why.code().id())
                 .field("message", why.getMessage())

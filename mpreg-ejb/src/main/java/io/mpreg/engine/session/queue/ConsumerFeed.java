@@ -24,8 +24,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One consumer of a session, with its deliveries that the client has not settled. Its prefetch
- * bounds how many these are.
+ * One consumer of a session with its unsettled deliveries, which the prefetch bounds.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -33,7 +32,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
 
     private static final Logger LOG = System.getLogger(ConsumerFeed.class.getName());
 
-    /** How many deliveries are remembered, as a multiple of those that the client may hold. */
+    /** Limit of remembered deliveries, as a multiple of the prefetch. */
     private static final int REMEMBERED = 4;
 
     private static final int UNKNOWN_PREFETCH = 1024;
@@ -54,7 +53,10 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
     private long prefetch = UNKNOWN_PREFETCH;
 
     /**
-     * @param index who has a delivery, by its id
+     * Creates a feed.
+     *
+     * @param consumers the session's feeds by consumer id
+     * @param index the session's feeds by delivery id
      */
     ConsumerFeed(
             SessionCore session,
@@ -70,10 +72,10 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         this.window = new DeliveryWindow<>(session.host().settings().windowBytes());
     }
 
-    void attach(Consumer made, int most) {
+    void attach(Consumer made, int limit) {
         synchronized (this) {
             consumer = made;
-            prefetch = most > 0 ? most : prefetch;
+            prefetch = limit > 0 ? limit : prefetch;
         }
         made.ended()
                 .whenComplete(
@@ -88,12 +90,14 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         return id;
     }
 
-    /** Whether the client still wants deliveries. */
+    /** Returns whether the client still wants deliveries. */
     boolean isLive() {
         return live;
     }
 
-    /* The queue was deleted; the client learns it behind the last delivery. */
+    /*
+     * Handles the deletion of the queue. The notice follows the last delivery.
+     */
     private void ended(MpregException why) {
         synchronized (this) {
             failure = why;
@@ -110,10 +114,10 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         session.send(new ConsumerEnded(this, why), false);
     }
 
-    /** Lets the deliveries go out; the client knows about the consumer. */
+    /** Starts sending deliveries. Called once the reply to {@code queue.consume} is queued. */
     void open() {
         synchronized (this) {
-            // Those that come meanwhile go out behind these.
+            // The lock keeps new deliveries behind these.
             DeliveryPush push;
             while (held != null && (push = held.pollFirst()) != null) {
                 if (window.admits(push)) {
@@ -179,11 +183,13 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         }
     }
 
-    /* What waited for the window goes out as far as there is room. */
+    /*
+     * Sends waiting deliveries while the window has room.
+     */
     private synchronized void refill() {
         DeliveryPush next;
         while (held == null && (next = window.next()) != null) {
-            // Of one that is cancelled they are given back when the outbox leaves them out.
+            // A cancelled consumer's deliveries are released when the outbox discards them.
             session.send(next, false);
         }
     }
@@ -196,12 +202,12 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         return unsettled.remove(delivery);
     }
 
-    /** The client wants no more; what it has got it may still settle. */
+    /** Cancels the consumer. The client may still settle the deliveries it has received. */
     void close() {
         end(Consumer::close);
     }
 
-    /** The client is gone, or another consumer takes the place of this one. */
+    /** Ends the consumer and gives up its deliveries, after a disconnect or a replacement. */
     void abort() {
         end(SessionConsumers::lost);
         forget();
@@ -218,7 +224,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         }
     }
 
-    /** Forgets its deliveries. */
+    /** Forgets the unsettled deliveries. */
     void forget() {
         List<String> gone;
         synchronized (this) {
@@ -228,12 +234,12 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         gone.forEach(index::remove);
     }
 
-    /** Whether none of its deliveries can be settled any more. */
+    /** Returns whether all deliveries are settled. */
     synchronized boolean isSettled() {
         return unsettled.values().stream().allMatch(SessionConsumers::isSettled);
     }
 
-    /** Ends it with its client, whatever happens; always true. */
+    /** Aborts and logs any failure. Returns true, for use with {@code removeIf}. */
     boolean abortQuietly() {
         try {
             abort();
@@ -246,20 +252,19 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         return true;
     }
 
-    /** One delivery on its way. */
     private static final class DeliveryPush implements Outgoing {
 
         private static final int ENVELOPE = 260;
 
-        private final ConsumerFeed intake;
+        private final ConsumerFeed feed;
         private final Delivery<Payload> delivery;
         private final String handle;
         private final int size;
         private volatile boolean written;
 
-        DeliveryPush(ConsumerFeed intake, Delivery<Payload> delivery, String handle) {
+        DeliveryPush(ConsumerFeed feed, Delivery<Payload> delivery, String handle) {
             this.handle = handle;
-            this.intake = intake;
+            this.feed = feed;
             this.delivery = delivery;
             this.size =
                     ENVELOPE
@@ -275,7 +280,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
 
         @Override
         public boolean isWanted() {
-            return intake.live;
+            return feed.live;
         }
 
         @Override
@@ -283,7 +288,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
             written = true;
             out.begin()
                     .field("op", "delivery")
-                    .field("consumer", intake.id)
+                    .field("consumer", feed.id)
                     .field("queue", delivery.queue())
                     .field("delivery", handle)
                     .field("messageId", delivery.messageId().toString())
@@ -291,9 +296,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
                     .field("payload", Payloads.toFrame(delivery.payload()))
                     .field("headers", delivery.headers().values())
                     .field("attempt", delivery.attempt())
-                    .field(
-                            "timestamp",
-                            intake.session.host().timestamps().text(delivery.timestamp()))
+                    .field("timestamp", feed.session.host().timestamps().text(delivery.timestamp()))
                     .end();
         }
 
@@ -303,7 +306,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
             QueueForm.delivery(
                     out,
                     new QueueForm.Pushed(
-                            intake.id,
+                            feed.id,
                             delivery.queue(),
                             handle,
                             delivery.messageId(),
@@ -319,15 +322,15 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
             if (written) {
                 SessionConsumers.unload(delivery);
             }
-            if (intake.window.left(size)) {
-                intake.refill();
+            if (feed.window.left(size)) {
+                feed.refill();
             }
             if (!written) {
-                // The client has cancelled the consumer meanwhile, and does not know of this one.
-                intake.index.remove(handle);
-                intake.take(handle);
+                // The consumer was cancelled, and the client never saw this delivery.
+                feed.index.remove(handle);
+                feed.take(handle);
                 delivery.nack(Refusal.release());
-            } else if (intake.autoAck) {
+            } else if (feed.autoAck) {
                 delivery.ack()
                         .exceptionally(
                                 failure -> {

@@ -24,14 +24,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The consumers of one session, and their deliveries that are not settled. */
+/** The consumer operations of one session, with its consumers and unsettled deliveries. */
 public final class ConsumerOperations {
 
     private final SessionCore session;
     private final Map<String, ConsumerFeed> consumers = new ConcurrentHashMap<>();
     private final Map<String, ConsumerFeed> deliveries = new ConcurrentHashMap<>();
 
-    /** Those that are cancelled, with deliveries that the client may still settle. */
+    /** Cancelled consumers whose deliveries the client may still settle. */
     private final ArrayDeque<ConsumerFeed> draining = new ArrayDeque<>(0);
 
     public ConsumerOperations(SessionCore session) {
@@ -52,7 +52,7 @@ public final class ConsumerOperations {
                         .orElseGet(() -> session.host().ulids().next().toString());
         session.admission().checkRegistrationLimit("consumers", consumers, id);
         int prefetch = Math.min(fields.integer("prefetch", 0, 1), ConsumerSpec.MOST_PREFETCH);
-        ConsumerFeed intake =
+        ConsumerFeed feed =
                 new ConsumerFeed(session, id, fields.flag("autoAck", false), consumers, deliveries);
         ConsumerSpec spec =
                 new ConsumerSpec(
@@ -66,15 +66,15 @@ public final class ConsumerOperations {
         if (before != null) {
             before.abort();
         }
-        Consumer consumer = session.client().queues().<Payload>consume(spec, Payload.class, intake);
-        intake.attach(consumer, prefetch);
-        consumers.put(id, intake);
+        Consumer consumer = session.client().queues().<Payload>consume(spec, Payload.class, feed);
+        feed.attach(consumer, prefetch);
+        consumers.put(id, feed);
         if (prefetch > 0) {
             answer.ok("consumer", id, "prefetch", prefetch);
         } else {
             answer.ok("consumer", id);
         }
-        intake.open();
+        feed.open();
         if (session.isClosed()) {
             close();
         }
@@ -82,25 +82,25 @@ public final class ConsumerOperations {
 
     private void cancel(RequestFields fields, PendingReply answer) {
         String id = fields.text("consumer");
-        ConsumerFeed intake = consumers.remove(id);
-        if (intake == null) {
+        ConsumerFeed feed = consumers.remove(id);
+        if (feed == null) {
             throw MpregRequestException.notFound("consumer", id);
         }
         if (session.isBinary() && !session.supports(Feature.RELEASE)) {
-            // A client library of before returns nothing by itself.
-            intake.close();
-            intake.abort();
+            // Older client libraries do not release their deliveries themselves.
+            feed.close();
+            feed.abort();
         } else {
-            intake.close();
-            drain(intake);
+            feed.close();
+            drain(feed);
         }
         answer.ok();
     }
 
-    private void drain(ConsumerFeed intake) {
+    private void drain(ConsumerFeed feed) {
         synchronized (draining) {
-            draining.addLast(intake);
-            // They are through about in the order in which they went.
+            draining.addLast(feed);
+            // Consumers finish roughly in the order of their cancellation.
             ConsumerFeed first;
             while ((first = draining.peekFirst()) != null && first.isSettled()) {
                 draining.pollFirst();
@@ -110,11 +110,11 @@ public final class ConsumerOperations {
     }
 
     public void credit(String id, int n) {
-        ConsumerFeed intake = consumers.get(id);
-        if (intake == null) {
+        ConsumerFeed feed = consumers.get(id);
+        if (feed == null) {
             throw MpregRequestException.notFound("consumer", id);
         }
-        intake.allow(n);
+        feed.allow(n);
     }
 
     private void ack(RequestFields fields, PendingReply answer) {
@@ -140,7 +140,7 @@ public final class ConsumerOperations {
                 });
     }
 
-    /** An acknowledgement in its compact form. */
+    /** Handles a compact acknowledgement. */
     public void ack(long number, String id) {
         long started = session.host().platform().clock().nanos();
         session.runInOrder(
@@ -163,7 +163,7 @@ public final class ConsumerOperations {
                 });
     }
 
-    /** Several acknowledgements in their compact form. */
+    /** Handles a batch of compact acknowledgements. */
     public void ack(long number, List<String> ids) {
         long started = session.host().platform().clock().nanos();
         session.runInOrder(
@@ -207,7 +207,7 @@ public final class ConsumerOperations {
                         fields.millis("delayMs", Duration.ZERO),
                         fields.text("reason", ""));
         String id = fields.text("delivery");
-        // One that is refused itself leaves the delivery to be settled.
+        // If the nack is refused, the delivery must remain unsettled.
         CompletionStage<Boolean> outcome = find(id).nack(refusal);
         take(id);
         answer.okWhenDone(outcome, settled -> new Object[] {"settled", settled});
@@ -228,8 +228,8 @@ public final class ConsumerOperations {
     }
 
     private Delivery<Payload> find(String id) {
-        ConsumerFeed intake = deliveries.get(id);
-        Delivery<Payload> delivery = intake == null ? null : intake.find(id);
+        ConsumerFeed feed = deliveries.get(id);
+        Delivery<Payload> delivery = feed == null ? null : feed.find(id);
         if (delivery == null) {
             throw MpregRequestException.notFound("delivery", id);
         }
@@ -237,8 +237,8 @@ public final class ConsumerOperations {
     }
 
     private @Nullable Delivery<Payload> take(String id) {
-        ConsumerFeed intake = deliveries.remove(id);
-        return intake == null ? null : intake.take(id);
+        ConsumerFeed feed = deliveries.remove(id);
+        return feed == null ? null : feed.take(id);
     }
 
     public void close() {

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many bytes of one consumer may wait for the connection at a time; what is beyond waits here.
+ * Limits the bytes that one consumer has in the outbox, and queues the excess.
  *
- * <p><b>Threads.</b> Guarded by its owner's lock, but for {@link #left}.
+ * <p><b>Threads.</b> Guarded by the owner's lock, except for {@link #left}.
  */
 final class DeliveryWindow<T extends Outgoing> {
 
@@ -18,23 +18,23 @@ final class DeliveryWindow<T extends Outgoing> {
     private long sent;
     private volatile boolean full;
 
-    DeliveryWindow(long most) {
-        this.maxBytes = most;
+    DeliveryWindow(long limit) {
+        this.maxBytes = limit;
     }
 
-    /** Whether a message goes now; else it waits. */
+    /** Returns whether the message may be sent now; otherwise queues it. */
     boolean admits(T message) {
         if (!full && hasRoom(message)) {
             sent += message.size();
             return true;
         }
         queued.addLast(message);
-        // Seen by those that leave from now on; the others are seen by who looks for the next.
+        // Later calls of left() see the flag; the caller's next() accounts for earlier ones.
         full = true;
         return false;
     }
 
-    /** The next one that goes now; null if there is none, or no room for it. */
+    /** Returns the next queued message if it fits, otherwise null. */
     @Nullable T next() {
         T next = queued.peekFirst();
         if (next == null) {
@@ -53,7 +53,7 @@ final class DeliveryWindow<T extends Outgoing> {
         return waiting <= 0 || waiting + message.size() <= maxBytes;
     }
 
-    /** So many bytes have left; returns whether something may wait for that. */
+    /** Records bytes that left the outbox, and returns whether messages may be queued. */
     boolean left(int bytes) {
         gone.addAndGet(bytes);
         return full;

@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
-/** Queues, without consuming from them. */
+/** Operations that administer, browse and send to queues. */
 public final class QueueOperations {
 
     private static final int LIMIT = 100;
@@ -105,7 +105,9 @@ public final class QueueOperations {
         }
     }
 
-    /* By the names and in the units of the protocol. */
+    /*
+     * Adds a differing setting, with the protocol's name and unit.
+     */
     private static void differ(Map<String, Object> all, String name, QueueSpec.Difference one) {
         boolean time = one.has() instanceof Duration;
         String field = name.equals("timeToLive") ? "ttlMs" : time ? name + "Ms" : name;
@@ -231,7 +233,7 @@ public final class QueueOperations {
                         });
     }
 
-    /** A message in its compact form. */
+    /** Handles a compact send. */
     public static void send(SessionCore session, long number, QueueForm.Addressed addressed) {
         long started = session.host().platform().clock().nanos();
         session.runInOrder(
@@ -286,13 +288,15 @@ public final class QueueOperations {
                 queue(fields), fields.integer("limit", LIMIT, 1), fields.optionalText("cursor"));
     }
 
-    /** The messages of a page, at least one. */
+    /** One page of messages. The first message always fits. */
     private static final class ReplyPage {
 
-        /** What stands around the messages. */
+        /** Allowance for the other fields of the reply. */
         private static final int ENVELOPE = 1 << 10;
 
-        /** Where a page ends, however long replies may be: several clients may browse at once. */
+        /**
+         * Page size limit. It is below the reply limit because several clients may browse at once.
+         */
         private static final int PAGE = 4 << 20;
 
         private final List<Map<String, Object>> messages = new ArrayList<>();

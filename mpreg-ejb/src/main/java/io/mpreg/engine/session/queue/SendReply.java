@@ -7,9 +7,9 @@ import io.mpreg.wire.bin.QueueForm;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
- * The reply to a message for a queue that came in its compact form.
+ * The reply to a compact send.
  *
- * @param number the request's id
+ * @param number the request id
  */
 record SendReply(long number, SendReceipt receipt) implements Outgoing {
 

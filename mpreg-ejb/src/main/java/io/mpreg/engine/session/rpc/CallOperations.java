@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of functions, and what is known about them. */
+/** Operations that call, list and monitor functions. */
 public final class CallOperations {
 
     private CallOperations() {}
@@ -55,7 +55,7 @@ public final class CallOperations {
         answer.okWhenDone(running, result -> WireValues.fields(ResultForm.of(result)));
     }
 
-    /** A call that came in its compact form. */
+    /** Handles a compact call. */
     public static void call(RpcClient rpc, long number, CallForm.Call call, PendingReply answer) {
         check("args", call.args());
         check("kwargs", call.kwargs().values());

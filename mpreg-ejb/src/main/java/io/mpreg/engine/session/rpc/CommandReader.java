@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the commands of a request. Their arguments are passed on as the bytes they came as. */
+/** Reads the commands of a request. Arguments are passed on as raw bytes. */
 final class CommandReader {
 
     private static final Set<String> RAW = Set.of("args", "kwargs");
@@ -107,7 +107,9 @@ final class CommandReader {
                 fields.values().get("default"));
     }
 
-    /* A default says that the command can do without the event. */
+    /*
+     * A default value makes the event optional.
+     */
     private static boolean isRequired(RequestFields fields) {
         boolean hasDefault = fields.values().containsKey("default");
         if (hasDefault && fields.flag("required", false)) {
@@ -116,7 +118,9 @@ final class CommandReader {
         return fields.flag("required", !hasDefault);
     }
 
-    /* What is given beside it tells the strategy as well. */
+    /*
+     * Infers a missing strategy from the other fields.
+     */
     private static Strategy strategy(RequestFields fields) {
         Optional<Strategy> given = fields.choice("strategy", Strategy.class);
         if (given.isPresent()) {

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The functions that a session's client provides, and their invocations that run. */
+/** The provider operations of one session, with its functions and running invocations. */
 public final class ProviderOperations {
 
     private static final Logger LOG = System.getLogger(ProviderOperations.class.getName());
@@ -135,7 +135,7 @@ public final class ProviderOperations {
         return invocation;
     }
 
-    /** An invocation has ended, as the client says in compact form, which has no reply. */
+    /** Handles a compact return, which gets no reply. */
     public void returned(InvokeForm.Returned returned) {
         RemoteInvocation invocation = running.get(returned.number());
         if (invocation == null) {
@@ -174,14 +174,16 @@ public final class ProviderOperations {
         checkSize(value);
     }
 
-    /* The caller learns of a result that is too large, and so does who made it. */
+    /*
+     * Reports an oversized result to the provider; the caller gets its own error.
+     */
     private void checkSize(Payload value) {
-        int most = session.host().settings().maxPayload();
-        if (value.sizeBound() > most && value.size() > most) {
+        int limit = session.host().settings().maxPayload();
+        if (value.sizeBound() > limit && value.size() > limit) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
-                    "the value has " + value.size() + " bytes, at most " + most + " may be",
-                    Map.of("limit", most, "bytes", value.size()));
+                    "the value has " + value.size() + " bytes, at most " + limit + " may be",
+                    Map.of("limit", limit, "bytes", value.size()));
         }
     }
 
@@ -200,7 +202,9 @@ public final class ProviderOperations {
         }
     }
 
-    /* What a client does not answer tells of its health; what it refuses does not. */
+    /*
+     * An unanswered invocation counts against the client's health; an error reply does not.
+     */
     private void recordHealth(CorrelationTracker.Ended<Long> ended) {
         boolean good = ended.outcome() == Outcome.ANSWERED || ended.outcome() == Outcome.FAILED;
         if (good || ended.outcome() == Outcome.EXPIRED) {
@@ -208,7 +212,7 @@ public final class ProviderOperations {
         }
     }
 
-    /** Whether it was still running. */
+    /** Ends an invocation and returns whether it was still running. */
     boolean ended(RemoteInvocation invocation, Outcome how) {
         Long number = invocation.number();
         session.host().tracker().ended(number, how);

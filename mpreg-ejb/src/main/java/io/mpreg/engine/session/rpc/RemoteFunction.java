@@ -6,28 +6,27 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function that runs at a session's client. How many of its invocations are under way is bounded
- * by the engine.
+ * A function that a client provides. The engine bounds its invocations in flight.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class RemoteFunction {
 
-    private final ProviderOperations desk;
+    private final ProviderOperations providers;
 
     // Guarded by this.
     private @Nullable Registration registration;
     private @Nullable ArrayDeque<RemoteInvocation> held = new ArrayDeque<>(2);
 
-    RemoteFunction(ProviderOperations desk) {
-        this.desk = desk;
+    RemoteFunction(ProviderOperations providers) {
+        this.providers = providers;
     }
 
     synchronized void registered(Registration made) {
         registration = made;
     }
 
-    /** Lets invocations go out; the client knows about the provider. */
+    /** Starts sending invocations. Called once the reply to {@code rpc.register} is queued. */
     synchronized void open() {
         RemoteInvocation invocation;
         while (held != null && (invocation = held.pollFirst()) != null) {
@@ -36,11 +35,12 @@ final class RemoteFunction {
         held = null;
     }
 
-    /** Called by the engine; the stage ends with what the client returns. */
+    /** Sends an invocation and returns a stage for the client's result. */
     Object invoke(RpcContext context) {
         RemoteInvocation invocation =
-                new RemoteInvocation(desk, desk.session().host().nextInvocation(), context);
-        desk.started(invocation);
+                new RemoteInvocation(
+                        providers, providers.session().host().nextInvocation(), context);
+        providers.started(invocation);
         context.onCancel(invocation::cancelled);
         synchronized (this) {
             if (held != null) {
@@ -55,7 +55,7 @@ final class RemoteFunction {
     private void send(RemoteInvocation invocation) {
         Registration known = registration;
         invocation.sending(known == null ? "" : known.id());
-        desk.session().send(invocation, false);
+        providers.session().send(invocation, false);
     }
 
     void close() {

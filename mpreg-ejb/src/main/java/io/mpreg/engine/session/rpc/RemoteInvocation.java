@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One invocation of a function at a session's client, on its way there and until it ends.
+ * One invocation of a function that a client provides.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -29,7 +29,7 @@ final class RemoteInvocation implements Outgoing {
 
     private static final int ENVELOPE = 260;
 
-    private final ProviderOperations desk;
+    private final ProviderOperations providers;
     private final long number;
     private final RpcContext context;
     private final List<Value> args;
@@ -38,11 +38,9 @@ final class RemoteInvocation implements Outgoing {
     private final int size;
     private volatile String provider = "";
 
-    /**
-     * @param number its id, unique among the node's
-     */
-    RemoteInvocation(ProviderOperations desk, long number, RpcContext context) {
-        this.desk = desk;
+    /** Creates an invocation whose number is unique within the node. */
+    RemoteInvocation(ProviderOperations providers, long number, RpcContext context) {
+        this.providers = providers;
         this.number = number;
         this.context = context;
         this.args = context.args();
@@ -54,7 +52,9 @@ final class RemoteInvocation implements Outgoing {
         return number;
     }
 
-    /* As objects of JSON have it. */
+    /*
+     * Returns the id in its JSON form.
+     */
     private String id() {
         return Long.toString(number, Character.MAX_RADIX);
     }
@@ -79,15 +79,15 @@ final class RemoteInvocation implements Outgoing {
         context.progress(percent, step);
     }
 
-    /** The caller gave up; the client is told, unless it has answered. */
+    /** Notifies the provider of a cancellation, unless it has already answered. */
     void cancelled() {
-        if (desk.ended(this, CorrelationTracker.Outcome.CANCELLED)) {
-            desk.session().send(new CancelNotice(id()), true);
+        if (providers.ended(this, CorrelationTracker.Outcome.CANCELLED)) {
+            providers.session().send(new CancelNotice(id()), true);
             fail(MpregException.of(ErrorCode.CANCELLED, "the caller gave up"));
         }
     }
 
-    /** The connection to the client has ended. */
+    /** Fails the invocation because the provider's connection has ended. */
     void lost() {
         fail(
                 MpregException.of(
@@ -126,7 +126,7 @@ final class RemoteInvocation implements Outgoing {
 
     @Override
     public void write(BinaryWriter out) {
-        if (!desk.session().supports(Feature.CALLS)) {
+        if (!providers.session().supports(Feature.CALLS)) {
             out.json(this::write);
             return;
         }
@@ -150,12 +150,12 @@ final class RemoteInvocation implements Outgoing {
                         context.requestId(),
                         context.correlationId(),
                         context.idempotencyKey(),
-                        desk.session().supports(Feature.PRINCIPAL)
+                        providers.session().supports(Feature.PRINCIPAL)
                                 ? context.principal().orElse("")
                                 : ""));
     }
 
-    /** Tells the client that nobody waits for an invocation any more. */
+    /** The notice that an invocation was cancelled. */
     private record CancelNotice(String invocation) implements Outgoing {
 
         private static final int SIZE = 80;

@@ -2,9 +2,9 @@ package io.mpreg.engine.session.spi;
 
 import io.mpreg.engine.transport.Framing;
 
-/** The forms that the protocol has. */
+/** The encodings of the client protocol. */
 public enum Dialect {
-    /** Texts of JSON. */
+    /** JSON in text frames. */
     JSON("mpreg.v1.json"),
     /** The same operations, with compact forms for the most frequent ones. */
     BINARY("mpreg.v1.bin");
@@ -15,7 +15,7 @@ public enum Dialect {
         this.subprotocol = subprotocol;
     }
 
-    /** The dialect of a subprotocol; JSON for what is unknown. */
+    /** Returns the dialect of a subprotocol, or JSON if the name is unknown. */
     public static Dialect of(String subprotocol) {
         return subprotocol.equals(BINARY.subprotocol) ? BINARY : JSON;
     }

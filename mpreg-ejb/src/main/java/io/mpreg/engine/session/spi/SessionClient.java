@@ -12,31 +12,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The node as one session uses it: an in-VM client, and what only the protocol asks for. Its values
- * are payloads: it converts by a {@link io.mpreg.engine.session.PayloadCodec}, its listeners and
- * functions run on the node's workers.
+ * A session's view of the node: an in-VM client with extra methods for the protocol. Values are raw
+ * payloads, and listeners and functions run on the node's workers.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public interface SessionClient extends MpregClient {
 
-    /** Publications of this session that come in one go. */
+    /** Returns a burst, which groups consecutive publications of this session. */
     Burst burst();
 
-    /** A cache region, for a request that belongs together with others. */
+    /** Returns a client for a region that uses the given correlation id. */
     CacheClient cache(String region, Optional<String> correlation);
 
-    /** The names of the cache regions that there are. */
+    /** Returns the names of all cache regions. */
     Set<String> regions();
 
-    /** The receivers of a message of one kind; those of any publication if none is given. */
+    /** Explains the routing of one kind of message, or of any publication if no kind is given. */
     default Explanation explain(String topic, Optional<MessageKind> kind) {
         return explain(topic, kind, Router.assumed(kind));
     }
 
-    /** The same for a publication with a guarantee. */
+    /** Explains the routing of a message with the given guarantee. */
     Explanation explain(String topic, Optional<MessageKind> kind, Guarantee guarantee);
 
-    /** The counts of the router, JSON values by name. */
+    /** Returns the router's counters as JSON values by name. */
     Map<String, ?> routeStatistics();
 }

@@ -2,10 +2,10 @@ package io.mpreg.engine.session.spi;
 
 import io.mpreg.engine.gate.Caller;
 
-/** Makes the clients that sessions work with. */
+/** The factory of {@link SessionClient}s. */
 @FunctionalInterface
 public interface SessionClients {
 
-    /** A client of the node on behalf of a caller. */
+    /** Creates a client that acts on behalf of the caller. */
     SessionClient client(Caller caller);
 }

@@ -8,18 +8,18 @@ import java.util.Objects;
 /**
  * The limits of a session.
  *
- * @param maxPayload the most bytes of a payload, as the gate has it
- * @param maxFrame the most bytes of a frame; a longer one is refused
- * @param maxPatterns the most patterns of a subscription, as pub/sub has it
- * @param heartbeat the time between two pings of the server
- * @param missedBeats after how many unanswered pings a session is dead
- * @param openRequests how many requests may be open at a time
- * @param registrations how many subscriptions, consumers and functions a session may have, each
- * @param malformedFrames how many malformed frames in a row end the session
- * @param windowBytes about how many bytes of a subscription wait in the outbox; what is beyond
- *     waits at the subscription, under its policy
- * @param outbox the bounds of what waits to be sent
- * @param links how connections are watched
+ * @param maxPayload maximum bytes of a payload, as enforced by the gate
+ * @param maxFrame maximum bytes of a frame
+ * @param maxPatterns maximum patterns per subscription, as enforced by pub/sub
+ * @param heartbeat interval between the node's pings
+ * @param missedBeats number of unanswered pings that end the session
+ * @param openRequests maximum number of open requests
+ * @param registrations separate limit for subscriptions, for consumers and for functions
+ * @param malformedFrames number of consecutive malformed frames that end the session
+ * @param windowBytes approximate outbox bytes per subscription; the excess waits at the
+ *     subscription, under its slow-consumer policy
+ * @param outbox capacity of the outbox
+ * @param links settings for health tracking
  */
 public record SessionSettings(
         int maxPayload,
@@ -34,7 +34,7 @@ public record SessionSettings(
         OutboxSettings outbox,
         LinkSettings links) {
 
-    /** What stands around a payload, headers above all. */
+    /** Allowance for the fields around a payload, mainly headers. */
     private static final int ENVELOPE_BYTES = 1 << 20;
 
     private static final int REGISTRATIONS = 50_000;
@@ -56,7 +56,7 @@ public record SessionSettings(
         }
     }
 
-    /** Settings with the default of registrations. */
+    /** Creates settings with the default limit of registrations. */
     public SessionSettings(
             int maxPayload,
             int maxFrame,
@@ -83,17 +83,13 @@ public record SessionSettings(
     }
 
     /**
-     * The most bytes of a reply: those of a frame, and at least the largest payload, which grows by
-     * a third where it is no JSON.
+     * Returns the size limit of replies: the frame limit, or more if the largest payload needs it.
+     * Non-JSON payloads grow by a third.
      */
     public int maxReply() {
         return (int) Math.max(maxFrame, maxPayload / 3 * 4L + ENVELOPE_BYTES);
     }
 
-    /**
-     * 16 MiB payloads, 24 MiB frames, 100 patterns, 20 s and 3 misses, 16 384 requests, 50 000
-     * registrations, 16 malformed frames, 256 KiB per subscription.
-     */
     public static SessionSettings defaults() {
         return new SessionSettings(
                 16 << 20,

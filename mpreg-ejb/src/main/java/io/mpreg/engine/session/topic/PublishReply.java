@@ -7,11 +7,11 @@ import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
- * The reply to publications that came in their compact form.
+ * The reply to compact publications with consecutive request ids and message ids.
  *
- * @param number the id of the first request; the others follow it
- * @param receipt that of the first one; the ids of the other messages follow its
- * @param count how many there are
+ * @param number the first request id
+ * @param receipt the first receipt
+ * @param count the number of publications
  */
 record PublishReply(long number, PublishReceipt receipt, int count) implements Outgoing {
 

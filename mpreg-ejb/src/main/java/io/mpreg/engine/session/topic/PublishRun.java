@@ -12,23 +12,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The publications of one frame in their compact form: carried out some at a time, and answered by
- * few replies.
+ * Publishes the compact publications of one frame in bursts, and merges their replies.
  *
  * <p><b>Threads.</b> Belongs to the thread that handles the frame.
  */
 public final class PublishRun {
 
-    /** How many are carried out before others may publish. */
+    /** Number of publications after which a run ends, so that other publishers get their turn. */
     private static final int MAX_PUBLICATIONS = 64;
 
-    /** How many bytes of payloads, which are checked meanwhile, are so few that others can wait. */
+    /** Payload bytes after which a run ends, because other publishers wait during validation. */
     private static final long MAX_BYTES = 64 << 10;
 
     private final SessionCore session;
     private final Burst burst;
 
-    /** What is to be said when others may publish. */
+    /** Replies to send after the burst. */
     private final List<Runnable> replies = new ArrayList<>(2);
 
     private boolean begun;
@@ -37,7 +36,7 @@ public final class PublishRun {
     private long bytes;
     private long started;
 
-    // The reply that is being gathered: to so many requests, with ids that follow one another.
+    // The reply being merged, for consecutive ids.
     private @Nullable PublishReceipt receipt;
     private long first;
     private int count;
@@ -48,13 +47,13 @@ public final class PublishRun {
     }
 
     /**
-     * Carries out a publication.
+     * Publishes a message.
      *
-     * @param runs whether the client understands one reply to several requests
+     * @param runs whether the client accepts one reply for several requests
      */
     public void add(long number, Publication publication, boolean runs) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            // It waits for stable storage, which others must not.
+            // A guaranteed publication waits for storage and must not hold up the burst.
             end();
             TopicOperations.publish(session, number, publication);
             return;
@@ -109,7 +108,7 @@ public final class PublishRun {
         }
     }
 
-    /** Lets others publish, has what was published delivered, and answers. */
+    /** Ends the burst, which starts its deliveries, and sends the replies. */
     public void end() {
         if (!begun) {
             return;

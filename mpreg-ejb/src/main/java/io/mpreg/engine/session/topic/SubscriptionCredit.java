@@ -60,23 +60,23 @@ final class SubscriptionCredit {
     }
 
     /**
-     * Takes as much as there is room for, if that is worth while.
+     * Grants the free part of the window, unless it is too small to be worth a request.
      *
-     * @param window how many messages may wait, at present
-     * @return how many messages more may come; those count as waiting now
+     * @param window the current window size in messages
+     * @return the number of granted messages, which now count as waiting
      */
     synchronized int grant(IntSupplier window) {
         waiting -= GONE.getAndSet(this, 0);
-        int most = window.getAsInt();
-        int more = (int) Math.min(most - waiting, allowed);
-        boolean enough = more * 2 >= most || more == allowed || waiting == 0;
+        int limit = window.getAsInt();
+        int more = (int) Math.min(limit - waiting, allowed);
+        boolean enough = more * 2 >= limit || more == allowed || waiting == 0;
         if (more <= 0 || !enough) {
             more = 0;
         }
         waiting += more;
         allowed -= allowed == UNLIMITED ? 0 : more;
-        // At the latest when nothing waits any more, and now and then before.
-        threshold = Math.max(1, Math.min(Math.min(waiting, CHECK_INTERVAL), waiting - most / 2));
+        // Check again periodically, and at the latest when the window is empty.
+        threshold = Math.max(1, Math.min(Math.min(waiting, CHECK_INTERVAL), waiting - limit / 2));
         return more;
     }
 }

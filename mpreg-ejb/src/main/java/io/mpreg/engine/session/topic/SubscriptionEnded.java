@@ -5,7 +5,7 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.json.JsonWriter;
 
-/** Tells a client that the node has ended one of its subscriptions, behind its last message. */
+/** The notice that the node has ended a subscription. It follows the last message. */
 record SubscriptionEnded(SubscriptionFeed feed, MpregException why) implements Outgoing {
 
     private static final int ENVELOPE = 120;

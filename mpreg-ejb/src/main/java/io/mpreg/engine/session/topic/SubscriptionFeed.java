@@ -16,9 +16,9 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscription of a session. It lets the engine deliver only so much at a time as may wait in
- * the outbox; the rest waits at the engine's subscription, where its policy for slow consumers
- * rules. What the client allows by credit bounds it as well.
+ * One subscription of a session. It requests only as many messages from the engine as its outbox
+ * window and the client's credit allow. The rest waits in the engine under the slow-consumer
+ * policy.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -28,7 +28,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private static final int MIN_WINDOW = 8;
     private static final int MAX_WINDOW = 1024;
 
-    /** Into how many messages the window is divided before their size is known. */
+    /** Window size in messages until their average size is known. */
     private static final int INITIAL_WINDOW = 128;
 
     private final SessionCore session;
@@ -39,7 +39,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
 
     private volatile @Nullable Successor successor;
 
-    /** About how many bytes a message has; set by the one who delivers. */
+    /** Moving average, written by the delivering thread. */
     private volatile int averageBytes;
 
     // Guarded by this.
@@ -47,9 +47,12 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private @Nullable MpregException failure;
 
     /**
-     * @param tag by which the client knows this one from others under its id; empty for none
-     * @param credit how many messages the client allows; as many as there are if empty
-     * @param joined whether the client understands messages of several subscriptions
+     * Creates a feed.
+     *
+     * @param feeds the session's feeds by id
+     * @param tag the client's label that distinguishes subscriptions with the same id; may be empty
+     * @param credit initial credit in messages; empty for unlimited
+     * @param joined whether the client accepts one push for several subscriptions
      */
     SubscriptionFeed(
             SessionCore session,
@@ -66,7 +69,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         this.averageBytes = session.host().settings().windowBytes() / INITIAL_WINDOW;
     }
 
-    /** Lets it begin; the client knows about it. */
+    /** Starts deliveries. Called once the reply to {@code subscribe} is queued. */
     void open(Subscription made) {
         MpregException over;
         synchronized (this) {
@@ -93,10 +96,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         return live;
     }
 
-    /**
-     * Whether a message that waits for the connection is still to go. What came before another
-     * subscription took the id goes to that one, if it wants it.
-     */
+    /** Keeps the waiting messages of a replaced subscription if its successor matches them. */
     @Override
     protected boolean wants(UnifiedMessage message) {
         Successor by = successor;
@@ -120,7 +120,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         session.send(new SubscriptionEnded(this, why), false);
     }
 
-    /** The client allows more messages. */
+    /** Adds credit from the client. */
     void allow(int messages) {
         credit.add(messages);
         replenish();
@@ -139,13 +139,14 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         session.push(this, batch::get, batch.count(), replayed);
     }
 
-    /* What a frame publishes goes to the outboxes at once, which send when it is through. */
+    /*
+     * While a frame is handled, the cork batches the output, so delivery can be immediate.
+     */
     @Override
     public boolean isPrompt() {
         return session.host().cork().isActive();
     }
 
-    /** So many messages left the outbox. */
     @Override
     protected void left(int messages) {
         if (credit.left(messages)) {
@@ -153,7 +154,9 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         }
     }
 
-    /* The engine gets as much as there is room for. */
+    /*
+     * Requests as many messages from the engine as the window allows.
+     */
     private void replenish() {
         Subscription to;
         synchronized (this) {
@@ -181,14 +184,16 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         }
     }
 
-    /* While much waits in the outbox on the whole, each subscription keeps to the least. */
+    /*
+     * Uses the minimum window while more than a quarter of the outbox is full.
+     */
     private int window() {
         long full = session.host().settings().outbox().maxBytes();
-        int most = session.outbox().bytes() > full / 4 ? MIN_WINDOW : MAX_WINDOW;
+        int limit = session.outbox().bytes() > full / 4 ? MIN_WINDOW : MAX_WINDOW;
         int fitting = session.host().settings().windowBytes() / averageBytes;
-        // Of long messages so few that many subscriptions fit into the outbox.
+        // Long messages lower the minimum, so that many subscriptions fit into the outbox.
         int fewest = (int) Math.max(1, Math.min(MIN_WINDOW, full / 8 / averageBytes));
-        return Math.max(fewest, Math.min(most, fitting));
+        return Math.max(fewest, Math.min(limit, fitting));
     }
 
     boolean unsubscribe() {
@@ -200,7 +205,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         return ending != null && ending.unsubscribe();
     }
 
-    /** Ends it, whatever happens; always true. */
+    /** Unsubscribes and logs any failure. Returns true, for use with {@code removeIf}. */
     boolean unsubscribeQuietly() {
         try {
             unsubscribe();
@@ -213,13 +218,13 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         return true;
     }
 
-    /** Another subscription has taken its id, and its place in the engine. */
+    /** Hands over to a new subscription with the same id. */
     void replaced(SubscriptionFeed other, Subscription made) {
         successor = new Successor(other, made);
         live = false;
     }
 
-    /** Who has taken the id of a subscription. */
+    /** The subscription that replaced this one. */
     private record Successor(SubscriptionFeed feed, Subscription made) {
         boolean covers(UnifiedMessage message) {
             return made instanceof LocalSubscription local && local.covers(message);

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Publishing, and the subscriptions of one session. */
+/** The pub/sub operations of one session, with its subscriptions. */
 public final class TopicOperations {
 
     private static final int LATEST = 100;
@@ -82,7 +82,7 @@ public final class TopicOperations {
         };
     }
 
-    /** A publication in its compact form. */
+    /** Handles a compact publication. */
     public static void publish(SessionCore session, long number, Publication publication) {
         long started = session.host().platform().clock().nanos();
         session.runInOrder(

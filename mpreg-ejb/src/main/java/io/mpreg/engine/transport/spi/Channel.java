@@ -1,36 +1,33 @@
 package io.mpreg.engine.transport.spi;
 
 /**
- * Carries frames to the other end of one connection.
+ * The outbound half of a connection; {@link FrameReceiver} is the inbound half.
  *
  * <p><b>Threads.</b> One send at a time, by any thread; {@link #close} at any time.
  */
 public interface Channel {
 
     /**
-     * Begins to send a frame without blocking.
+     * Starts sending a frame without blocking.
      *
-     * @param frame the frame; belongs to the channel from now on
-     * @param sent told exactly once what became of it, on any thread, also before this returns
+     * @param frame the bytes, which the channel now owns
+     * @param sent notified exactly once, on any thread, possibly before this method returns
      */
     void send(byte[] frame, Sent sent);
 
-    /**
-     * Asks the other end for a sign of life, where the connection has a way to do so; never while a
-     * send is under way.
-     */
+    /** Sends a ping if the connection supports it. Never called while a frame is in flight. */
     default void ping() {}
 
     /** Ends the connection, with a code and a reason of RFC 6455. */
     void close(int code, String reason);
 
-    /** Learns what became of a frame. */
+    /** The callback of a send. */
     interface Sent {
 
-        /** The frame is handed over; the next one may be sent. */
+        /** Reports that the frame was handed over, so the next one may be sent. */
         void sent();
 
-        /** The frame is lost, and the connection with it. */
+        /** Reports that the frame and the connection are lost. */
         void failed(String reason);
     }
 }
