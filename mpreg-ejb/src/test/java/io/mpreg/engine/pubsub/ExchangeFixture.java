@@ -30,7 +30,7 @@ import java.util.Random;
 import java.util.concurrent.Executor;
 
 /** One node's pub/sub on virtual time, whose tasks run when and in the order the seed says. */
-final class ExchangeFixture {
+public final class ExchangeFixture {
 
     static final NodeInfo NODE = new NodeInfo("n1", "c1", "test");
 
@@ -39,7 +39,7 @@ final class ExchangeFixture {
     final List<Runnable> tasks = new ArrayList<>();
     final UnifiedRouter router = new UnifiedRouter(NODE);
     final NodeMonitor monitor;
-    final Exchange exchange;
+    public final Exchange exchange;
 
     ExchangeFixture(PubSubSettings settings, long seed) {
         this(settings, seed, DurableStore.NONE);
@@ -62,11 +62,11 @@ final class ExchangeFixture {
                         MemoryBudget.unlimited());
     }
 
-    ExchangeFixture() {
+    public ExchangeFixture() {
         this(PubSubSettings.defaults(), 1);
     }
 
-    TopicClient client() {
+    public TopicClient client() {
         return client(tasks::add);
     }
 
@@ -88,7 +88,7 @@ final class ExchangeFixture {
         return true;
     }
 
-    void settle() {
+    public void settle() {
         while (step()) {
             continue;
         }

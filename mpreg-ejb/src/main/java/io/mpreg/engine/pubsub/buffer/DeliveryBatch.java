@@ -172,13 +172,6 @@ public final class DeliveryBatch implements MessageBatch {
         return left;
     }
 
-    /** Puts a message back that was not delivered, where it came from. */
-    void putBack(int index, MessageRing replay, SubscriberBuffer mailbox) {
-        if (isReplayed(index) || !mailbox.putBack(get(index))) {
-            replay.addFirst(get(index));
-        }
-    }
-
     public void clear() {
         Arrays.fill(messages, 0, count, null);
         begin();

@@ -12,9 +12,11 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -304,13 +306,21 @@ public final class PendingMessages {
         }
     }
 
-    /** Puts back what a batch did not deliver, as far as it is still wanted. */
+    /**
+     * Puts the undelivered messages of a batch back at the front, if the terms still cover them. A
+     * change of listener may meanwhile have filled the replay with later messages, or with the same
+     * messages from the backlog.
+     */
     public void putBack(DeliveryBatch batch, SubscriptionTerms terms) {
+        Set<UnifiedMessage> inReplay = Collections.newSetFromMap(new IdentityHashMap<>());
+        inReplay.addAll(replay().messages());
         for (int i = batch.count() - 1; i >= batch.delivered(); i--) {
-            if (terms.covers(batch.get(i))) {
-                batch.putBack(i, replay(), buffer());
-            } else {
-                release(batch.get(i));
+            UnifiedMessage message = batch.get(i);
+            if (!terms.covers(message)) {
+                release(message);
+            } else if (!inReplay.contains(message)
+                    && (batch.isReplayed(i) || replayed() > 0 || !buffer().putBack(message))) {
+                replay().addFirst(message);
             }
         }
     }
