@@ -8,6 +8,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -318,5 +319,25 @@ class GuaranteedPublicationTest {
         assertThat(node.direct.topics().publish(order(1, Guarantee.AT_LEAST_ONCE)).isKept())
                 .isFalse();
         assertThat(node.direct.queues().list()).doesNotContain("a");
+    }
+
+    private void restart() {
+        node.close();
+        node = new BridgedNode(data);
+    }
+
+    @Test
+    void keepsItsPayloadWhenTheNameStopsBeingPersistent() throws Exception {
+        String large = "x".repeat(2_000);
+        durable(node.direct, "d").close();
+        node.direct.topics().publish(order(0, Guarantee.AT_LEAST_ONCE).payload(large));
+        restart();
+        node.direct
+                .topics()
+                .subscribe(
+                        SubscriptionSpec.of("orders.#").durable("d"),
+                        Payload.class,
+                        message -> heard.add(message.payload().text()));
+        assertThat(next()).isEqualTo('"' + large + '"');
     }
 }

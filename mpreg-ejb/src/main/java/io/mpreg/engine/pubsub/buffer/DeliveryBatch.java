@@ -63,7 +63,7 @@ public final class DeliveryBatch implements MessageBatch {
             return 0;
         }
         timed |= message.deadline() != UnifiedMessage.NO_DEADLINE;
-        stored |= message.payload() == DurableStore.SPILLED;
+        stored |= DurableStore.isSpilled(message);
         return message.payload().weight();
     }
 

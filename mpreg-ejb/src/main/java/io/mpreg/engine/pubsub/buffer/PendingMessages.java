@@ -236,6 +236,10 @@ public final class PendingMessages {
 
     /** Has what waits kept by somebody else. */
     public void persistIn(@Nullable PersistentMessages other) {
+        if (persistence != null && persistence.spilledBytes() > 0) {
+            replay().replaceAll(this::withPayload);
+            buffer().replaceAll(this::withPayload);
+        }
         persistence = other;
         if (other != null) {
             replay().messages().forEach(other::keep);
@@ -344,6 +348,17 @@ public final class PendingMessages {
     private void keep(UnifiedMessage message) {
         if (persistence != null) {
             persistence.keep(message);
+        }
+    }
+
+    private UnifiedMessage withPayload(UnifiedMessage message) {
+        try {
+            return persistence != null && DurableStore.isSpilled(message)
+                    ? persistence.fetch(message)
+                    : message;
+        } catch (MpregException e) {
+            // It stays without a payload, and is reported as unreadable at its delivery.
+            return message;
         }
     }
 }

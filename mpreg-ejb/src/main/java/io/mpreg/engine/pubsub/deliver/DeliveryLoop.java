@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.deliver;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.log.LogText;
@@ -301,8 +302,16 @@ final class DeliveryLoop implements CooperativeTask {
         int before = batch.count();
         batch.replaceAll(
                 message -> {
-                    if (message.payload() != DurableStore.SPILLED || custody == null) {
+                    if (!DurableStore.isSpilled(message)) {
                         return message;
+                    }
+                    if (custody == null) {
+                        to.unreadable(
+                                message,
+                                MpregException.of(
+                                        ErrorCode.STORAGE,
+                                        "the payload is no longer in the store"));
+                        return null;
                     }
                     try {
                         return custody.fetch(message);

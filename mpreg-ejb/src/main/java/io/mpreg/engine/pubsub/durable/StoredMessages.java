@@ -40,7 +40,7 @@ final class StoredMessages implements PersistentMessages {
     public void adopt(UnifiedMessage message, DurableStore.Ticket ticket) {
         synchronized (tickets) {
             tickets.put(message, ticket);
-            away += message.payload() == DurableStore.SPILLED ? ticket.bytes() : 0;
+            away += DurableStore.isSpilled(message) ? ticket.bytes() : 0;
         }
     }
 
@@ -135,7 +135,7 @@ final class StoredMessages implements PersistentMessages {
         DurableStore.@Nullable Ticket ticket;
         synchronized (tickets) {
             ticket = tickets.remove(message);
-            if (ticket != null && message.payload() == DurableStore.SPILLED) {
+            if (ticket != null && DurableStore.isSpilled(message)) {
                 away -= ticket.bytes();
             }
         }

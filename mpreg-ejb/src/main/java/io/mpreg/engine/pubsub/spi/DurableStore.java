@@ -59,6 +59,12 @@ public interface DurableStore extends AutoCloseable {
     /** The payloads that need not be in memory: those that are worth a read. */
     int MIN_SPILL_BYTES = 512;
 
+    /** Returns whether the payload of a message is only in the store. */
+    @SuppressWarnings("ReferenceEquality") // a real empty payload equals the marker
+    static boolean isSpilled(UnifiedMessage message) {
+        return message.payload() == SPILLED;
+    }
+
     /** A message that is kept. */
     @FunctionalInterface
     interface Ticket {
