@@ -340,4 +340,30 @@ class GuaranteedPublicationTest {
                         message -> heard.add(message.payload().text()));
         assertThat(next()).isEqualTo('"' + large + '"');
     }
+
+    @Test
+    void displacesAnUnguaranteedMessageBehindAGuaranteedOne() throws Exception {
+        durable(node.direct, "d").close();
+        node.direct.topics().publish(order(0, Guarantee.AT_LEAST_ONCE));
+        for (int i = 1; i < 4; i++) {
+            node.direct.topics().publish(order(i, Guarantee.FIRE_AND_FORGET));
+        }
+        node.direct.topics().publish(order(4, Guarantee.AT_LEAST_ONCE));
+        durable(node.direct, "d");
+        assertThat(List.of(next(), next(), next(), next())).containsExactly(0, 2, 3, 4);
+    }
+
+    @Test
+    void displacesAnExpiredMessage() throws Exception {
+        durable(node.direct, "d").close();
+        for (int i = 0; i < 4; i++) {
+            node.direct
+                    .topics()
+                    .publish(order(i, Guarantee.AT_LEAST_ONCE).timeToLive(Duration.ofMillis(1)));
+        }
+        assertThat(heard.poll(20, TimeUnit.MILLISECONDS)).isNull();
+        node.direct.topics().publish(order(4, Guarantee.AT_LEAST_ONCE));
+        durable(node.direct, "d");
+        assertThat(next()).isEqualTo(4);
+    }
 }

@@ -4,6 +4,7 @@ import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,24 @@ final class MessageRing {
         ring[last] = null;
         removed(message, counted > 0);
         return message;
+    }
+
+    /** Removes and returns the oldest message that passes a test; null if there is none. */
+    @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
+        int mask = ring.length - 1;
+        for (int i = 0; i < size; i++) {
+            UnifiedMessage message = ring[(head + i) & mask];
+            if (message != null && test.test(message)) {
+                for (int to = i; to > 0; to--) {
+                    ring[(head + to) & mask] = ring[(head + to - 1) & mask];
+                }
+                ring[head] = null;
+                head = (head + 1) & mask;
+                removed(message, i >= size - counted);
+                return message;
+            }
+        }
+        return null;
     }
 
     private void removed(@Nullable UnifiedMessage message, boolean wasCounted) {

@@ -20,6 +20,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,6 +163,18 @@ public final class PendingMessages {
                 replay().addLast(kept.message);
             }
         }
+    }
+
+    /** Removes and returns the oldest message that passes a test; null if there is none. */
+    @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
+        UnifiedMessage removed = replay().removeFirst(test);
+        if (removed == null) {
+            removed = buffer().removeFirst(test);
+        }
+        if (removed != null) {
+            release(removed);
+        }
+        return removed;
     }
 
     private List<UnifiedMessage> takeReplayed() {

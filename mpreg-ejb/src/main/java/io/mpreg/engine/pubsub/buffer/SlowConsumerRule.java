@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A durable name without a listener drops its oldest messages, whatever its policy. A persistent
- * name never drops a guaranteed message to make room, and spills payloads to its store when memory
- * is short.
+ * name never drops an unexpired guaranteed message to make room, and spills payloads to its store
+ * when memory is short.
  *
  * <p>Methods that drop messages return whether a report is due, as {@link PendingDrops#add} does.
  *
@@ -68,7 +68,20 @@ public final class SlowConsumerRule {
     /** Makes room for a guaranteed message within the limits of a durable name, if possible. */
     public static boolean beforeGuaranteed(
             PendingMessages pending, UnifiedMessage arriving, PendingDrops drops) {
-        return dropOldest(pending, arriving, true, drops);
+        long now = arriving.timestamp();
+        boolean report = false;
+        while (!pending.hasRoom(arriving, true)) {
+            UnifiedMessage dropped =
+                    pending.removeFirst(old -> !pending.isGuaranteed(old) || old.deadline() <= now);
+            if (dropped == null) {
+                break;
+            }
+            report |=
+                    drops.add(
+                            dropped,
+                            dropped.deadline() <= now ? DropReason.EXPIRED : DropReason.OLDEST);
+        }
+        return report;
     }
 
     /** Frees memory until {@code maxBytes} or a single message is left. */

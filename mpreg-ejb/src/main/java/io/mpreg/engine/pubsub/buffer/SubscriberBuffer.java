@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ abstract sealed class SubscriberBuffer {
 
     /** The newest message, which leaves; null if there is none. */
     abstract @Nullable UnifiedMessage pollLast();
+
+    /** Removes and returns the oldest message that passes a test; null if there is none. */
+    abstract @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test);
 
     /** The oldest message, which stays; null if there is none. */
     abstract @Nullable UnifiedMessage peek();
@@ -93,6 +97,11 @@ abstract sealed class SubscriberBuffer {
         @Override
         @Nullable UnifiedMessage pollLast() {
             return ring.pollLast();
+        }
+
+        @Override
+        @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
+            return ring.removeFirst(test);
         }
 
         @Override
@@ -169,14 +178,20 @@ abstract sealed class SubscriberBuffer {
 
         @Override
         @Nullable UnifiedMessage poll() {
-            Iterator<UnifiedMessage> first = messages.values().iterator();
-            if (!first.hasNext()) {
-                return null;
+            return removeFirst(message -> true);
+        }
+
+        @Override
+        @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
+            for (var all = messages.values().iterator(); all.hasNext(); ) {
+                UnifiedMessage message = all.next();
+                if (test.test(message)) {
+                    all.remove();
+                    letGo(message);
+                    return message;
+                }
             }
-            UnifiedMessage message = first.next();
-            first.remove();
-            letGo(message);
-            return message;
+            return null;
         }
 
         /* Of those that are replaced by later ones, the oldest is the one to miss. */
