@@ -366,4 +366,16 @@ class GuaranteedPublicationTest {
         durable(node.direct, "d");
         assertThat(next()).isEqualTo(4);
     }
+
+    @Test
+    void isStoredOnceIfItIsRepeatedAfterARestart() throws Exception {
+        durable(node.direct, "d").close();
+        Publication once = order(1, Guarantee.EXACTLY_ONCE).messageId(new Ulid(7, 8));
+        node.direct.topics().publish(once);
+        restart();
+        assertThat(node.direct.topics().publish(once).durables()).containsExactly("d");
+        node.direct.topics().publish("orders.last", 2);
+        durable(node.direct, "d");
+        assertThat(List.of(next(), next())).containsExactly(1, 2);
+    }
 }

@@ -14,6 +14,9 @@ public interface PersistentMessages {
     /** The durable name, as its user calls it. */
     String name();
 
+    /** Returns whether an EXACTLY_ONCE message repeats one that was recovered at the start. */
+    boolean repeatsRecovered(UnifiedMessage message);
+
     /** Takes a message in; does not wait. */
     void keep(UnifiedMessage message);
 

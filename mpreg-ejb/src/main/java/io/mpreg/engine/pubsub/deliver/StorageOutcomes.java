@@ -45,6 +45,7 @@ public final class StorageOutcomes {
 
     private final List<Destination> destinations = new ArrayList<>(2);
     private final Map<Subscriber, PersistentMessages.Write> savings = new HashMap<>(2);
+    private final List<Subscriber> storedEarlier = new ArrayList<>(0);
     private boolean duplicate;
 
     /** The message is on its way to the store of a durable name. */
@@ -71,9 +72,18 @@ public final class StorageOutcomes {
         savings.clear();
     }
 
-    /** Whether a durable name did not take the message. */
-    boolean isRefusedBy(Subscriber one) {
-        return destinations.stream().anyMatch(keeper -> keeper.refusing == one);
+    /** Records that a durable name stored the message before the node restarted. */
+    void storedEarlier(Subscriber by, String durable) {
+        storedEarlier.add(by);
+        destinations.add(
+                new Destination(false, durable, CompletableFuture.completedFuture(null), null));
+    }
+
+    /**
+     * Returns whether a durable name must skip the message, having refused or already stored it.
+     */
+    boolean skips(Subscriber one) {
+        return storedEarlier.contains(one) || refusing().contains(one);
     }
 
     /** The durable names that did not take the message. */

@@ -190,7 +190,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             PersistentMessages.Write saving = keeping == null ? null : keeping.take(this);
             if (keeping != null && saving != null) {
                 tell = addGuaranteed(message, saving, keeping);
-            } else if (keeping != null && keeping.isRefusedBy(this)) {
+            } else if (keeping != null && keeping.skips(this)) {
                 return OfferResult.TAKEN;
             } else if (loop.openBypass(message)) {
                 start = true;
@@ -233,6 +233,10 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     public void save(UnifiedMessage message, StorageOutcomes keeping) {
         PersistentMessages custody = persistence();
         if (custody == null) {
+            return;
+        }
+        if (custody.repeatsRecovered(message)) {
+            keeping.storedEarlier(this, custody.name());
             return;
         }
         try {

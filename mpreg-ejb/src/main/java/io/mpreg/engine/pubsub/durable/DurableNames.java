@@ -61,7 +61,7 @@ public final class DurableNames implements AutoCloseable {
                         if (known == null) {
                             ticket.release();
                         } else {
-                            known.custody.adopt(message, ticket);
+                            known.custody.recover(message, ticket);
                             known.messages.add(message);
                         }
                     }

@@ -1,12 +1,16 @@
 package io.mpreg.engine.pubsub.durable;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +31,9 @@ final class StoredMessages implements PersistentMessages {
     private final String name;
     private final Map<UnifiedMessage, DurableStore.Ticket> tickets = new IdentityHashMap<>();
 
+    /** Timestamps of recovered EXACTLY_ONCE messages; written only before the exchange opens. */
+    private final Map<Ulid, Long> recovered = new HashMap<>();
+
     /** Bytes of payloads that only the store has; guarded by tickets. */
     private long away;
 
@@ -34,6 +41,27 @@ final class StoredMessages implements PersistentMessages {
         this.hub = hub;
         this.store = store;
         this.name = name;
+    }
+
+    /** Adopts a message that was in the store when the node started. */
+    void recover(UnifiedMessage message, DurableStore.Ticket ticket) {
+        adopt(message, ticket);
+        if (message.guarantee() == Guarantee.EXACTLY_ONCE && isInWindow(message.timestamp())) {
+            recovered.put(message.id(), message.timestamp());
+        }
+    }
+
+    @Override
+    public boolean repeatsRecovered(UnifiedMessage message) {
+        Long timestamp = recovered.get(message.id());
+        return timestamp != null
+                && message.guarantee() == Guarantee.EXACTLY_ONCE
+                && isInWindow(timestamp);
+    }
+
+    private boolean isInWindow(long timestamp) {
+        return hub.platform.clock().millis()
+                < Deadlines.after(timestamp, hub.settings.dedupeWindow());
     }
 
     @Override
