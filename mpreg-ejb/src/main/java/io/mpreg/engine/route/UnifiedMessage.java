@@ -142,6 +142,21 @@ public final class UnifiedMessage {
         return with(other, headers);
     }
 
+    /** Returns a copy of another kind. */
+    public UnifiedMessage withKind(MessageKind other) {
+        return new UnifiedMessage(
+                id,
+                topic,
+                other,
+                guarantee,
+                priority,
+                payload,
+                headers,
+                provenance,
+                timestamp,
+                deadline);
+    }
+
     /** The same message with another payload and other headers. */
     UnifiedMessage with(Payload body, Headers beside) {
 

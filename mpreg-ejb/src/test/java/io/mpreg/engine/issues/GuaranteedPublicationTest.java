@@ -15,6 +15,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
@@ -377,5 +378,20 @@ class GuaranteedPublicationTest {
         node.direct.topics().publish("orders.last", 2);
         durable(node.direct, "d");
         assertThat(List.of(next(), next())).containsExactly(1, 2);
+    }
+
+    @Test
+    void reachesQueuesByThePolicyOfItsOwnPriority() {
+        queue("a", 10);
+        node.direct
+                .routing()
+                .put(
+                        RoutePolicy.of("strict", "orders.#")
+                                .priorities(Priority.NORMAL)
+                                .maxLatency(Duration.ofMillis(1)));
+        Publication order = order(1, Guarantee.AT_LEAST_ONCE);
+        assertThat(node.direct.topics().publish(order).queues()).isEmpty();
+        assertThat(node.direct.topics().publish(order.priority(Priority.HIGH)).queues())
+                .containsExactly("a");
     }
 }

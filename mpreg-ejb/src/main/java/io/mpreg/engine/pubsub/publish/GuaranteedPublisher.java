@@ -16,7 +16,6 @@ import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class GuaranteedPublisher {
             keeping.discard();
         }
         if (queues.isPresent()) {
-            send(queues.get(), publication, message.id(), waits, keeping);
+            send(queues.get(), publication, message, waits, keeping);
         }
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
@@ -73,14 +72,14 @@ public final class GuaranteedPublisher {
     private void send(
             QueueClient queues,
             Publication publication,
-            Ulid id,
+            UnifiedMessage message,
             boolean waits,
             StorageOutcomes keeping) {
-        List<String> names = List.copyOf(bound(TopicName.of(publication.topic())));
+        List<String> names = List.copyOf(bound(message));
         if (names.isEmpty()) {
             return;
         }
-        QueueMessage copy = copy(publication, id);
+        QueueMessage copy = copy(publication, message.id());
         for (int i = 0; i < names.size(); i++) {
             String queue = names.get(i);
             // Who waits does the writing for all of them.
@@ -102,9 +101,9 @@ public final class GuaranteedPublisher {
     }
 
     /** The queues whose bindings fit a topic. */
-    private Set<String> bound(TopicName topic) {
+    private Set<String> bound(UnifiedMessage message) {
         Set<String> names = new LinkedHashSet<>();
-        for (Target target : hub.router.route(topic, MessageKind.QUEUE).targets()) {
+        for (Target target : hub.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
             if (interest.kind() == InterestKind.QUEUE_BINDING && interest.reach().isLocal()) {
                 names.add(interest.id());
