@@ -40,7 +40,10 @@ final class Explainer {
      */
     Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee) {
         MessageKind asked = kind.orElse(MessageKind.PUBSUB);
-        boolean kept = asked == MessageKind.PUBSUB && guarantee != Guarantee.FIRE_AND_FORGET;
+        boolean kept =
+                asked == MessageKind.PUBSUB
+                        && guarantee != Guarantee.FIRE_AND_FORGET
+                        && !topic.isControl();
         RouteSelection first = decision.apply(topic, asked);
         List<RouteSelection> all = new ArrayList<>(List.of(first));
         if (kept) {

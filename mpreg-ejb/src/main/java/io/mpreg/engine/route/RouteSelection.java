@@ -76,7 +76,9 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         InterestKind kind = filed.interest().kind();
         if (!question.kind().reaches(kind)) {
             if (question.kind() == MessageKind.PUBSUB && kind == InterestKind.QUEUE_BINDING) {
-                return "a publication reaches queues with a guarantee only; sendVia always does";
+                return question.topic().isControl()
+                        ? "control events do not reach queues"
+                        : "a publication reaches queues with a guarantee only; sendVia always does";
             }
             if (question.kind() == MessageKind.PUBSUB && kind == InterestKind.PROVIDER) {
                 return "the function is called by its name, not by messages on that topic";

@@ -15,6 +15,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
@@ -393,5 +394,16 @@ class GuaranteedPublicationTest {
         assertThat(node.direct.topics().publish(order).queues()).isEmpty();
         assertThat(node.direct.topics().publish(order.priority(Priority.HIGH)).queues())
                 .containsExactly("a");
+    }
+
+    @Test
+    void isNotAssumedWhenAControlTopicIsExplained() {
+        queue("a", 10);
+        node.direct.queues().bind(QueueBinding.of("a", "#"));
+        Explanation explained = node.direct.explain("mpreg.pubsub.subscription.s.created");
+        assertThat(explained.receivers()).isEmpty();
+        assertThat(explained.excluded())
+                .extracting(Explanation.Exclusion::reason)
+                .containsExactly("control events do not reach queues");
     }
 }
