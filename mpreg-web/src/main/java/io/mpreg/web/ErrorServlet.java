@@ -35,8 +35,8 @@ public class ErrorServlet extends HttpServlet {
             case HttpServletResponse.SC_NOT_FOUND ->
                     "MPREG serves nothing here. Clients connect to the WebSocket at /mpreg/ws.";
             case HttpServletResponse.SC_METHOD_NOT_ALLOWED ->
-                    "MPREG does not take this method here.";
-            case HttpServletResponse.SC_UNAUTHORIZED -> "MPREG wants to know its clients.";
+                    "MPREG does not allow this method here.";
+            case HttpServletResponse.SC_UNAUTHORIZED -> "MPREG requires authentication.";
             default ->
                     status < HttpServletResponse.SC_INTERNAL_SERVER_ERROR
                             ? "MPREG does not understand this request."

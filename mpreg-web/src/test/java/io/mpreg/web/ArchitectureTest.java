@@ -9,7 +9,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Who may depend on whom in the web module. */
+/** The dependency rules of the web module. */
 @AnalyzeClasses(packages = "io.mpreg.web", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 

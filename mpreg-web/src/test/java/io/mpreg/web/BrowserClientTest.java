@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of the browser client, which are JavaScript, where the machine has a Node that can
- * run them. Where it has none, the tests in a real browser remain.
+ * Runs the JavaScript tests of the browser client. Without Node.js it is skipped, or fails if the
+ * variable CI is set.
  */
 class BrowserClientTest {
 

@@ -52,7 +52,7 @@ public final class EndpointWatch implements AutoCloseable {
                     ? new EndpointWatch(sessions, timers, () -> isPaused(beans, endpoints))
                     : null;
         } catch (JMException e) {
-            throw new IllegalStateException("the name of a management bean is none", e);
+            throw new IllegalStateException("invalid MBean name", e);
         }
     }
 
@@ -60,7 +60,7 @@ public final class EndpointWatch implements AutoCloseable {
         try {
             return Boolean.TRUE.equals(beans.getAttribute(endpoints, "Paused"));
         } catch (JMException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "the server does not say whether its endpoints are paused", e);
+            LOG.log(Level.DEBUG, "cannot read whether the endpoints are paused", e);
             return false;
         }
     }

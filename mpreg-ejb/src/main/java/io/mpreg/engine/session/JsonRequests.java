@@ -106,7 +106,8 @@ final class JsonRequests {
     private boolean dispatch(@Nullable Object tree) {
         if (!(tree instanceof Map<?, ?> object)) {
             session.sendError(
-                    MpregRequestException.field("frame", "it must be an object, or an array of"),
+                    MpregRequestException.field(
+                            "frame", "it must be an object or an array of objects"),
                     null,
                     "");
             return false;

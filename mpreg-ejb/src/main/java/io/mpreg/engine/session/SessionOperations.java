@@ -71,7 +71,7 @@ final class SessionOperations {
             SessionHandlers handlers, RequestFields fields, PendingReply answer) {
         boolean subscription = fields.has("subscription");
         if (subscription == fields.has("consumer")) {
-            throw fields.invalid("subscription", "either it or a consumer must be named");
+            throw fields.invalid("subscription", "specify either a subscription or a consumer");
         }
         int n = fields.integer("n", 1);
         if (subscription) {

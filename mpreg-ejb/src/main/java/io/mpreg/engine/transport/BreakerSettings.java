@@ -30,7 +30,7 @@ public record BreakerSettings(
             throw new IllegalArgumentException("the counts of a breaker must be at least 1");
         }
         if (!(ratio > 0 && ratio <= 1)) {
-            throw new IllegalArgumentException("ratio must be above 0 up to 1, was " + ratio);
+            throw new IllegalArgumentException("ratio must be above 0 and at most 1, was " + ratio);
         }
     }
 

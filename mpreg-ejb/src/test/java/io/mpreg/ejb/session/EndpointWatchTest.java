@@ -7,7 +7,7 @@ import io.mpreg.engine.session.WireClient;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Clients saw a cut instead of a goodbye when the server stopped. */
+/** Clients get a close frame when the server stops. */
 class EndpointWatchTest {
 
     private final SessionNode node = new SessionNode();

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A frame that was too long cost its client the connection, and with it all other requests. */
+/** An oversized frame is refused, and the connection and its other requests continue. */
 class FrameTooLongTest {
 
     private static final int MOST = 100_000;

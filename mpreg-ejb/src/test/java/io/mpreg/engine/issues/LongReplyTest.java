@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Replies had no bound: browsing a queue of long messages took the node's heap, or the connection.
- */
+/** Oversized replies become errors instead of exhausting the heap or ending the connection. */
 class LongReplyTest {
 
     private static final String LONG = "x".repeat(400_000);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The breaker of a connection opened, was shown as open, and let everything through. */
+/** An open circuit breaker refuses requests. */
 class OpenBreakerTest {
 
     private final SessionNode node = new SessionNode();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A client that reserves places in the cache and never fills them takes no memory for good. */
+/** Cache reservations that a client never fills are released. */
 class ReservationsEndTest {
 
     private static String reserve(WireClient client, String key) {

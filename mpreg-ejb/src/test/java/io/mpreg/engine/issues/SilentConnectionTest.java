@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * An error from the connection while a reply was sent left its outbox waiting for a send that never
- * ended: the connection stayed open and never spoke again.
- */
+/** An error during a send closes the connection instead of leaving it open and silent. */
 class SilentConnectionTest {
 
     private final SessionNode node = new SessionNode();

@@ -35,7 +35,7 @@ class BinarySessionTest {
             node.sessions.open(
                     new Caller("test", "", Set.of(), Caller.Origin.REMOTE), wire, Dialect.BINARY);
 
-    /** Notes what is sent. */
+    /** Records the frames sent. */
     private static final class Wire implements Channel {
         private final List<Map<?, ?>> objects = new ArrayList<>();
         private final List<PublishForm.Pushed> messages = new ArrayList<>();

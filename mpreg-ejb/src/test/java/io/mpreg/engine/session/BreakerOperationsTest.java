@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What operators see of connections, and do to their breakers. */
+/** Operators can inspect connections and control their breakers. */
 class BreakerOperationsTest {
 
     private final SessionNode node = new SessionNode();

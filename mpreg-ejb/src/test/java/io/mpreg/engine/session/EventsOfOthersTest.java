@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Any user of a secured node read every payload of queues and caches in the node's events. */
+/** On a secured node, control events do not show other users' payloads. */
 class EventsOfOthersTest {
 
     private final SessionNode node = new SessionNode();
@@ -33,7 +33,7 @@ class EventsOfOthersTest {
     @Test
     void carryNoDataForUsersWithoutTheRightToLook() {
         ann.ok("subscribe", "subscription", "s", "patterns", List.of("mpreg.#", "a"));
-        // That is her own.
+        // The event concerns her own subscription.
         assertThat(((Map<?, ?>) payload(ann)).get("subscription")).isEqualTo("s");
         bob.ok("queue.send", "queue", "q", "payload", "secret");
         Map<String, Object> event = ann.push("message");
@@ -42,7 +42,7 @@ class EventsOfOthersTest {
         assertThat(event.toString()).doesNotContain("secret", "bob");
         bob.ok("cache.put", "region", "c", "key", "k", "value", "secret");
         assertThat(ann.pushes("message")).isNotEmpty().asString().doesNotContain("secret");
-        // What applications publish is none of the node's business.
+        // Application topics are not filtered.
         bob.ok("publish", "topic", "a", "payload", "open");
         assertThat(payload(ann)).isEqualTo("open");
     }

@@ -36,7 +36,7 @@ class LongMessageTest {
 
     private final SessionNode node = new SessionNode();
 
-    /** A client that takes a frame when it is told to, or at once. */
+    /** A client that completes sends immediately or on demand. */
     private final class Wire implements Channel {
         private final Assembly parts = new Assembly(32 << 20);
         private final List<Integer> types = new ArrayList<>();

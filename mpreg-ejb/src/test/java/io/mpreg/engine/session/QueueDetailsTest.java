@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the protocol says in detail about queues, sentence by sentence. */
+/** Checks each statement of the protocol reference about queues. */
 class QueueDetailsTest {
 
     private static final String ULID = "01ARZ3NDEKTSV4RRFFQ69G5FAV";

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What waited for a connection was thrown away when its subscription was replaced. */
+/** Messages in the outbox survive the replacement of their subscription. */
 class ReplacedFeedTest {
 
     private final SessionNode node = new SessionNode();
@@ -50,7 +50,7 @@ class ReplacedFeedTest {
         List<Object> got = payloads(client);
         assertThat(got).doesNotHaveDuplicates().last().isEqualTo(100L);
         assertThat(got.stream().filter(n -> (Long) n % 2 == 1)).hasSize(50);
-        // Frames that were under way when it was replaced cannot be taken back.
+        // Frames in flight at the replacement cannot be recalled.
         assertThat(got.size()).isLessThan(60);
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a client sends: exactly one reply per request, no incident, nothing left behind. */
+/** Arbitrary input gets exactly one reply per request, causes no incident and leaks nothing. */
 class SessionFuzzTest {
 
     private static final List<String> WORDS =

@@ -62,10 +62,10 @@ public final class SessionNode implements AutoCloseable {
     public final QueueEngine queues;
     public final Sessions sessions;
 
-    /** Whether asking for queues fails as nobody foresaw. */
+    /** Makes queue operations fail unexpectedly. */
     public boolean broken;
 
-    /** What asking for queues ends in, if anything. */
+    /** An error for queue operations to throw. */
     public @Nullable Error thrown;
 
     private final Platform platform;
@@ -98,18 +98,18 @@ public final class SessionNode implements AutoCloseable {
         sessions = new Sessions(settings, NODE, platform, ulids, monitor, memory, Client::new);
     }
 
-    /** A client of the protocol that reads what it is sent. */
+    /** Connects a client that reads every frame. */
     public WireClient connect() {
         return new WireClient(this, true);
     }
 
-    /** A client of the protocol that an authenticated user has. */
+    /** Connects an authenticated client. */
     public WireClient connect(String user, String... roles) {
         return new WireClient(
                 this, true, new Caller("test", user, Set.of(roles), Caller.Origin.REMOTE));
     }
 
-    /** A client of the protocol that takes nothing until it is told to. */
+    /** Connects a client that reads only on demand. */
     public WireClient connectSlow() {
         return new WireClient(this, false);
     }

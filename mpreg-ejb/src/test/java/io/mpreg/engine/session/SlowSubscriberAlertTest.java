@@ -16,7 +16,7 @@ import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An alert about a slow subscriber had an id that many clients use, and could end its line. */
+/** A slow-subscriber alert identifies the client, and the id cannot break the log line. */
 class SlowSubscriberAlertTest {
 
     private final SessionNode node =

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A client is told that the node has ended its subscription. */
+/** A client is notified when the node ends its subscription. */
 class SubscriptionEndedTest {
 
     private static final int BUFFER = 4;
@@ -58,7 +58,7 @@ class SubscriptionEndedTest {
     void behindWhatItHasBeenSent() {
         client.reads = false;
         subscribe("onSlow", "DISCONNECT");
-        // The window of the outbox, and then more than the buffer takes.
+        // Fill the outbox window, then overflow the buffer.
         publish(2_000);
         client.reads = true;
         while (client.read()) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A time in a request is taken as people type it, or refused with what is missing. */
+/** Time fields accept common formats, and errors name the missing part. */
 class TimeFieldTest {
 
     private final SessionNode node = new SessionNode();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One request that cannot be read is refused by its id; those beside it in the frame go on. */
+/** An unreadable request is refused by its id, and the rest of its frame is handled. */
 class UnreadableRequestTest {
 
     private static final int DEEP = 65;
@@ -179,7 +179,7 @@ class UnreadableRequestTest {
         listener.ok("subscribe", "patterns", List.of("#"));
         BinaryWriter out = new BinaryWriter();
         out.refers(true);
-        // Those behind the broken one refer to its topic and headers.
+        // Later messages refer to the broken one's topic and headers.
         for (int i = 1; i <= 4; i++) {
             Payload payload = Payload.json(i == 2 ? "{oops" : "" + i);
             Publication publication = Publication.on(i == 1 ? "a" : "b").payload(payload);

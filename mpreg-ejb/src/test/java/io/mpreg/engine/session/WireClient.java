@@ -67,7 +67,7 @@ public final class WireClient implements Channel {
         closeReason = reason;
     }
 
-    /** Takes one frame that is under way; false if there is none. */
+    /** Completes the frame in flight, or returns false if there is none. */
     public boolean read() {
         Sent sent = underWay.poll();
         if (sent == null) {
@@ -77,13 +77,13 @@ public final class WireClient implements Channel {
         return true;
     }
 
-    /** The connection breaks. */
+    /** Simulates a lost connection. */
     public void cut() {
         session.closed("cut");
         node.settle();
     }
 
-    /** Sends a frame as it stands. */
+    /** Sends a frame verbatim. */
     public void raw(String frame) {
         session.frame(frame.getBytes(StandardCharsets.UTF_8));
     }
@@ -105,7 +105,7 @@ public final class WireClient implements Channel {
         return frame;
     }
 
-    /** The reply to a request, after everything that is due has run. */
+    /** Sends a request, runs all due tasks and returns the reply. */
     public Map<String, Object> reply(String op, Object... fields) {
         return replyTo(ask(op, fields));
     }
@@ -126,7 +126,7 @@ public final class WireClient implements Channel {
         return received.stream().anyMatch(frame -> id.equals(frame.get("id")));
     }
 
-    /** The reply to a request that succeeds. */
+    /** Sends a request that must succeed and returns the reply. */
     public Map<String, Object> ok(String op, Object... fields) {
         Map<String, Object> reply = reply(op, fields);
         if (!"ok".equals(reply.get("op"))) {
@@ -135,7 +135,7 @@ public final class WireClient implements Channel {
         return reply;
     }
 
-    /** The code of the error that a request is answered with. */
+    /** Sends a request that must fail and returns the error code. */
     public String error(String op, Object... fields) {
         Map<String, Object> reply = reply(op, fields);
         if (!"error".equals(reply.get("op"))) {
@@ -153,7 +153,7 @@ public final class WireClient implements Channel {
         return (String) reply.get("code");
     }
 
-    /** Everything of that op that came without being a reply. */
+    /** Removes and returns the received pushes with the given op. */
     public List<Map<String, Object>> pushes(String op) {
         node.settle();
         List<Map<String, Object>> found = new ArrayList<>();
@@ -171,7 +171,7 @@ public final class WireClient implements Channel {
         return found.get(0);
     }
 
-    /** Everything that came and was not asked for yet. */
+    /** Removes and returns all remaining messages. */
     public List<Map<String, Object>> rest() {
         node.settle();
         List<Map<String, Object>> all = List.copyOf(received);

@@ -108,7 +108,7 @@ class CircuitBreakerTest {
         assertThat(breaker.allows()).isTrue();
     }
 
-    /** The same rules, written down plainly, must agree whatever happens in whatever order. */
+    /** Compares random event sequences with a simple model. */
     @Test
     void agreesWithAModel() {
         for (long seed = 0; seed < 500; seed++) {

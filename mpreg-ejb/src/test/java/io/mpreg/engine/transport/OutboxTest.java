@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class OutboxTest {
 
-    /** A connection that is through with a send when the test says so, or at once. */
+    /** A channel that completes sends immediately or on demand. */
     private static final class Line implements Channel {
         private final ArrayDeque<Sent> underWay = new ArrayDeque<>();
         private final List<List<?>> frames = new ArrayList<>();

@@ -163,7 +163,7 @@ public final class ContainerChannel implements Channel {
      */
     private void lost(Sent sent, @Nullable Throwable failure) {
         sent.failed(String.valueOf(failure));
-        failed(failure == null ? new IOException("a frame was not taken") : failure);
+        failed(failure == null ? new IOException("a frame could not be sent") : failure);
     }
 
     @Override

@@ -260,7 +260,7 @@ public final class StreamChannel
                             watching.set(false);
                             if (!ended.get() && output().isBehind()) {
                                 if (output().written() == before) {
-                                    failed(new IOException("a frame was not taken"));
+                                    failed(new IOException("a frame could not be sent"));
                                 } else {
                                     watch();
                                 }
@@ -277,7 +277,7 @@ public final class StreamChannel
         try {
             return setup().timer().schedule(action, time.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException | IllegalStateException e) {
-            LOG.log(Level.DEBUG, "the server stops", e);
+            LOG.log(Level.DEBUG, "cannot schedule a timeout; the server is stopping", e);
             return null;
         }
     }

@@ -341,7 +341,7 @@ final class StreamOutput implements WriteListener {
         Piece piece = current == null ? waiting.poll() : current;
         current = null;
         while (piece != null) {
-            piece.sent.failed("the connection takes nothing any more");
+            piece.sent.failed("the connection is closed");
             piece = waiting.poll();
         }
         finish();

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Who gets beyond the filter, as whom, and what others are told. */
+/** The filter admits the right users and challenges the others. */
 class AuthenticationFilterTest {
 
     private final Map<String, User> valid = new HashMap<>();
@@ -61,7 +61,9 @@ class AuthenticationFilterTest {
                         });
     }
 
-    /* There is no HTTP session, and nobody may have one made. */
+    /*
+     * No HTTP session exists, and none may be created.
+     */
     private static Object asked(Object[] argument) {
         assertThat(argument).containsExactly(false);
         return null;

@@ -18,12 +18,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which way frames take through a container. */
+/** The choice between asynchronous and blocking sends. */
 class ContainerChannelTest {
 
     private static final byte[] SMALL = new byte[100];
 
-    /** What the container was asked for, in order. */
+    /** The calls to the container, in order. */
     private final List<String> sent = new ArrayList<>();
 
     private final ArrayDeque<ByteBuffer> pings = new ArrayDeque<>();

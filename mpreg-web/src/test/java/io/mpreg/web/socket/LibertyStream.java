@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream of an upgraded connection as Open Liberty has it: gathers blocks, writes each without
- * waiting, and what is left when it is told to flush, with waiting.
+ * A model of Open Liberty's upgraded stream. It writes full blocks asynchronously and flushes the
+ * rest with a blocking call.
  */
 final class LibertyStream extends ServletOutputStream {
 
@@ -29,14 +29,12 @@ final class LibertyStream extends ServletOutputStream {
     private boolean waited;
     private @Nullable WriteListener listener;
 
-    /**
-     * @param room how many bytes the buffers of the connection take that nobody has read
-     */
+    /** Creates a stream whose socket buffers hold {@code room} unread bytes. */
     LibertyStream(int room) {
         this.room = room;
     }
 
-    /** Whether a thread would have waited for the other end. */
+    /** Returns whether a write would have blocked. */
     boolean hasWaited() {
         return waited;
     }
@@ -45,7 +43,7 @@ final class LibertyStream extends ServletOutputStream {
         broken = true;
     }
 
-    /** What the other end reads now; there is room for as much again. */
+    /** Reads bytes as the peer, which frees buffer space. */
     byte[] read(int most) {
         byte[] all = socket.toByteArray();
         int size = Math.min(most, all.length);

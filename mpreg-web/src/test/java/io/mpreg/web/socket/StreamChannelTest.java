@@ -25,12 +25,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a connection tells its session, and how it ends. */
+/** The events that a stream channel reports, and its close handshake. */
 class StreamChannelTest {
 
     private final List<String> told = new ArrayList<>();
 
-    /** How much the session had been told each time when what came together was over. */
+    /** The number of events at the end of each batch of frames. */
     private final List<Integer> together = new ArrayList<>();
 
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();

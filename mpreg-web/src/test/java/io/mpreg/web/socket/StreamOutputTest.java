@@ -24,7 +24,7 @@ class StreamOutputTest {
     private int sent;
     private int lost;
 
-    // Of the other end.
+    // State of the peer.
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
     private final List<byte[]> received = new ArrayList<>();
     private final List<Integer> controls = new ArrayList<>();
@@ -96,7 +96,7 @@ class StreamOutputTest {
             Random random = new Random(seed);
             List<byte[]> all = new ArrayList<>();
             for (int i = 0; i < 60; i++) {
-                // The session sends one at a time, control frames at any.
+                // Messages are sent one at a time, control frames at any time.
                 if (sent == all.size()) {
                     byte[] next = bytes(random.nextInt(1 << 4 + random.nextInt(14)), i);
                     all.add(next);
@@ -300,7 +300,9 @@ class StreamOutputTest {
         output.answered(ByteBuffer.wrap(pinged));
     }
 
-    /* Distinct, and none of them looks like filling. */
+    /*
+     * Builds distinct payloads that cannot be mistaken for padding.
+     */
     private static byte[] bytes(int size, int seed) {
         byte[] bytes = new byte[size];
         new Random(seed).nextBytes(bytes);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A text in parts is whole, or is left out without costing the connection. */
+/** A text in parts is assembled, or skipped without ending the connection. */
 class TextPartsTest {
 
     private static final int MOST = 1_000_000;

@@ -44,7 +44,7 @@ public final class ClusterOperations {
         String kind = fields.text("kind", "");
         if (!kind.isEmpty() && !KINDS.contains(kind)) {
             throw fields.invalid(
-                    "kind", "'" + RequestFields.shortened(kind) + "' is none of " + KINDS);
+                    "kind", "'" + RequestFields.shortened(kind) + "' is not one of " + KINDS);
         }
         List<Map<String, Object>> entries = new ArrayList<>();
         if (kind.isEmpty() || kind.equals("function")) {

@@ -34,7 +34,7 @@ final class ClientErrors {
         }
         if (cause instanceof RejectedExecutionException) {
             return MpregException.of(
-                    ErrorCode.UNAVAILABLE, "the node has no thread for it: it is stopping");
+                    ErrorCode.UNAVAILABLE, "no thread is available because the node is stopping");
         }
         if (cause instanceof CancellationException) {
             return MpregException.of(ErrorCode.CANCELLED, "the request was cancelled");

@@ -61,8 +61,8 @@ final class ReplyLimits {
                     noRoom(
                             answer.op(),
                             size,
-                            "what may wait for this connection (mpreg.transport.outbox-bytes);"
-                                    + " read the replies before it"));
+                            "the outbox of this connection (mpreg.transport.outbox-bytes);"
+                                    + " read earlier replies first"));
         }
         session.host().counts().replaced();
         session.send(answer, true);

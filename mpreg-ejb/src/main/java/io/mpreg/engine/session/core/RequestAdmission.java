@@ -41,7 +41,7 @@ public final class RequestAdmission {
             answer.fail(
                     MpregException.of(
                             ErrorCode.CONFLICT,
-                            "id '" + answer.id() + "' is that of an open request",
+                            "id '" + answer.id() + "' is already used by an open request",
                             Map.of("field", "id", "reason", "it is in use")));
             return false;
         }
@@ -91,7 +91,7 @@ public final class RequestAdmission {
         session.host().counts().refusedByBreaker();
         long wait = breaker.retryAfter().toMillis();
         return MpregLimitException.refusal(
-                "the breaker of this connection is open: the node has failed its last requests;"
+                "the breaker of this connection is open after repeated node failures;"
                         + " try again in "
                         + wait
                         + " ms",
@@ -114,7 +114,7 @@ public final class RequestAdmission {
         if (refused.incrementAndGet() > limit) {
             session.close(
                     CloseCode.POLICY,
-                    "more than " + limit + " requests beyond the limit of open ones");
+                    "more than " + limit + " requests exceeded the limit of open requests");
         }
     }
 
@@ -142,7 +142,7 @@ public final class RequestAdmission {
                             + limit
                             + " "
                             + what
-                            + ", the most that one may have (mpreg.transport.registrations)",
+                            + ", which is the limit (mpreg.transport.registrations)",
                     limit);
         }
     }

@@ -63,7 +63,7 @@ public record RequestFields(String place, Map<?, ?> values) {
                             + text.get().length()
                             + " characters, at most "
                             + MAX_ID_LENGTH
-                            + " may be");
+                            + " are allowed");
         }
         return text;
     }
@@ -166,7 +166,10 @@ public record RequestFields(String place, Map<?, ?> values) {
         }
         throw invalid(
                 name,
-                "'" + shortened(text.get()) + "' is none of " + List.of(type.getEnumConstants()));
+                "'"
+                        + shortened(text.get())
+                        + "' is not one of "
+                        + List.of(type.getEnumConstants()));
     }
 
     public <E extends Enum<E>> E choice(String name, Class<E> type, E absent) {

@@ -256,7 +256,7 @@ public final class SessionCore {
             if (!closed.get()) {
                 LOG.log(
                         Level.ERROR,
-                        "MPREG-1500: session " + id + " ends, it cannot be served",
+                        "MPREG-1500: session " + id + " is closed after an internal error",
                         LogText.of(failure));
             }
             closed("the node failed: " + failure);

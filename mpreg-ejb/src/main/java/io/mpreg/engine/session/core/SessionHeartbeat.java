@@ -70,7 +70,7 @@ final class SessionHeartbeat {
         try {
             session.host().platform().workers().execute(next);
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "no thread for a heartbeat, the next one will do", e);
+            LOG.log(Level.DEBUG, "skipped a heartbeat because no thread is available", e);
         }
     }
 }

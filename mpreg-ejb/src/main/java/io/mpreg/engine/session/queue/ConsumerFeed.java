@@ -246,7 +246,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         } catch (RuntimeException e) {
             LOG.log(
                     Level.WARNING,
-                    "consumer " + LogText.of(id) + " did not end well",
+                    "consumer " + LogText.of(id) + " failed to close",
                     LogText.of(e));
         }
         return true;
@@ -336,7 +336,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
                                 failure -> {
                                     LOG.log(
                                             Level.DEBUG,
-                                            "a delivery was not acknowledged, it comes again",
+                                            "auto-ack failed; the message will be redelivered",
                                             LogText.of(failure));
                                     return false;
                                 });

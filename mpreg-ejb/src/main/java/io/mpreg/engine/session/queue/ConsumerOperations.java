@@ -121,7 +121,7 @@ public final class ConsumerOperations {
         List<String> ids = new ArrayList<>(fields.texts("deliveries"));
         fields.optionalText("delivery").ifPresent(ids::add);
         if (ids.isEmpty() && !fields.has("deliveries")) {
-            throw fields.invalid("delivery", "it is missing, and so are deliveries");
+            throw fields.invalid("delivery", "either delivery or deliveries is required");
         }
         List<CompletableFuture<Boolean>> acks = new ArrayList<>(ids.size());
         for (String id : ids) {

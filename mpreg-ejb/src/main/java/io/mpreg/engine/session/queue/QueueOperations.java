@@ -387,7 +387,7 @@ public final class QueueOperations {
         for (String text : fields.texts("messageIds")) {
             if (!Ulid.isValid(text)) {
                 throw fields.invalid(
-                        "messageIds", "'" + RequestFields.shortened(text) + "' is no ULID");
+                        "messageIds", "'" + RequestFields.shortened(text) + "' is not a ULID");
             }
             ids.add(Ulid.parse(text));
         }

@@ -113,7 +113,7 @@ final class CommandReader {
     private static boolean isRequired(RequestFields fields) {
         boolean hasDefault = fields.values().containsKey("default");
         if (hasDefault && fields.flag("required", false)) {
-            throw fields.invalid("default", "an event that is required has none");
+            throw fields.invalid("default", "a required event cannot have a default");
         }
         return fields.flag("required", !hasDefault);
     }

@@ -87,7 +87,7 @@ public final class ProviderOperations {
         Set<String> inputs = Set.copyOf(fields.texts("dependsOn"));
         Duration life = fields.millis("ttlMs", Duration.ZERO);
         if (life.isZero()) {
-            throw fields.invalid("ttlMs", "it must be longer than nothing");
+            throw fields.invalid("ttlMs", "it must be positive");
         }
         return new Cacheability(life, tags, inputs);
     }
@@ -127,7 +127,7 @@ public final class ProviderOperations {
         try {
             invocation = running.get(Long.parseLong(id, Character.MAX_RADIX));
         } catch (NumberFormatException e) {
-            LOG.log(Level.DEBUG, "no invocation has such an id", LogText.of(e));
+            LOG.log(Level.DEBUG, "malformed invocation id", LogText.of(e));
         }
         if (invocation == null) {
             throw MpregRequestException.notFound("invocation", id);
@@ -182,7 +182,7 @@ public final class ProviderOperations {
         if (value.sizeBound() > limit && value.size() > limit) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
-                    "the value has " + value.size() + " bytes, at most " + limit + " may be",
+                    "the value has " + value.size() + " bytes, at most " + limit + " are allowed",
                     Map.of("limit", limit, "bytes", value.size()));
         }
     }

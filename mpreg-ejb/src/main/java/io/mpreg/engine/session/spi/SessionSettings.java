@@ -45,7 +45,7 @@ public record SessionSettings(
         Objects.requireNonNull(links, "links");
         if (maxPayload < 1 || maxFrame < maxPayload || maxPatterns < 1) {
             throw new IllegalArgumentException(
-                    "a frame must hold a payload, and both at least a byte");
+                    "maxPayload and maxPatterns must be positive, and maxFrame >= maxPayload");
         }
         if (missedBeats < 1
                 || openRequests < 1

@@ -5,9 +5,8 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.IntSupplier;
 
 /**
- * How many messages may be on their way to a client: what it allows by credit, within a window of
- * what may wait for the connection. One that empties is filled up when much has left, not with each
- * message.
+ * The flow control of a subscription: the client's credit, capped by the outbox window. The window
+ * is refilled in batches, not after each message.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -18,42 +17,36 @@ final class SubscriptionCredit {
 
     private static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** After how many messages that left to look at the window, at the latest. */
+    /** Maximum number of sent messages between two checks of the window. */
     private static final int CHECK_INTERVAL = 256;
 
     private volatile int gone;
 
-    /** How many messages have to go before a look at the window is worth while. */
+    /** Number of sent messages that triggers the next check. */
     private volatile int threshold = Integer.MAX_VALUE;
 
     // Guarded by this.
     private long allowed;
     private int waiting;
 
-    /**
-     * @param credit how many messages the client allows; as many as there are if empty
-     */
+    /** Starts with the given credit in messages; empty means unlimited. */
     SubscriptionCredit(OptionalInt credit) {
         this.allowed = credit.isPresent() ? credit.getAsInt() : UNLIMITED;
     }
 
-    /** The client allows more messages. */
+    /** Adds credit from the client. */
     synchronized void add(int messages) {
         allowed += allowed == UNLIMITED ? 0 : messages;
     }
 
-    /**
-     * So many messages left.
-     *
-     * @return whether to look whether there may be {@link #grant}
-     */
+    /** Records messages that left the outbox, and returns whether to call {@link #grant}. */
     boolean left(int messages) {
         return GONE.addAndGet(this, messages) >= threshold;
     }
 
     /**
-     * Whether so much left during the last look for {@link #grant} that another one is due: it was
-     * measured by the mark that the look replaced, and nobody else looks if nothing waits any more.
+     * Returns whether another {@link #grant} is due. Messages that left during the last one were
+     * compared with the old threshold, and an empty window triggers no further check.
      */
     boolean isDue() {
         return gone >= threshold;

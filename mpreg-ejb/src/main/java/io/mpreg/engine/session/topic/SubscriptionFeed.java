@@ -179,7 +179,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         } catch (MpregException e) {
             LOG.log(
                     Level.DEBUG,
-                    "subscription " + LogText.of(id()) + " takes no more credit",
+                    "subscription " + LogText.of(id()) + " refused more credit",
                     LogText.of(e));
         }
     }
@@ -212,7 +212,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         } catch (RuntimeException e) {
             LOG.log(
                     Level.WARNING,
-                    "subscription " + LogText.of(id()) + " did not end well",
+                    "subscription " + LogText.of(id()) + " failed to close",
                     LogText.of(e));
         }
         return true;

@@ -27,9 +27,7 @@ class SubscriptionCreditTest {
         assertThat(allowance.grant(() -> 8)).isEqualTo(2);
     }
 
-    /**
-     * What leaves while somebody looks is not forgotten: no allowance ends with nothing waiting.
-     */
+    /** Messages that leave during a grant still count, so an empty window never stalls. */
     @Test
     void doesNotStopWhenAllLeavesDuringALook() {
         for (long seed = 0; seed < 500; seed++) {
