@@ -107,6 +107,7 @@ public class MpregException extends RuntimeException {
     }
 
     @Override
+    @SuppressWarnings("OverrideThrowableToString") // logs show the code; the message has none
     public String toString() {
         return getClass().getName() + ": " + code.id() + ": " + getMessage();
     }

@@ -42,6 +42,7 @@ public final class Value {
     }
 
     /** Converts the value to a possibly generic type; returns null for JSON null. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // a Type cannot carry T
     public <T> @Nullable T as(Type type) {
         return codec.decode(payload, type);
     }

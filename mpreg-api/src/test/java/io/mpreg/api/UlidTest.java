@@ -45,7 +45,7 @@ class UlidTest {
     }
 
     @Test
-    void whatIsNoUlidIsRefusedWithTheReason() {
+    void invalidTextIsRefusedWithTheReason() {
         assertRefused("", "0 characters instead of 26");
         assertRefused(TEXT + "0", "27 characters");
         assertRefused("8" + TEXT.substring(1), "above 7");

@@ -45,5 +45,6 @@ public record CommandOutcome(
      * @param code the stable code, such as {@code MPREG-1003}
      * @param message the description of the error
      */
+    @SuppressWarnings("JavaLangClash") // released name
     public record Error(String code, String message) {}
 }

@@ -29,9 +29,11 @@ public interface RpcContext {
      * @throws io.mpreg.api.MpregRequestException if there is none or it is not of that type; the
      *     message names the argument and the type
      */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // a Type cannot carry T
     <T> @Nullable T arg(int index, Type type);
 
     /** Converts a named argument; fails like {@link #arg}. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // a Type cannot carry T
     <T> @Nullable T kwarg(String name, Type type);
 
     /** Returns the id of the request. */

@@ -116,8 +116,8 @@ record ServiceMethod(
             return null;
         }
         return returned == Optional.class
-                        || returned instanceof ParameterizedType generic
-                                && generic.getRawType() == Optional.class
+                        || (returned instanceof ParameterizedType generic
+                                && generic.getRawType() == Optional.class)
                 ? Optional.ofNullable(value.as(argument(returned)))
                 : value.as(returned);
     }

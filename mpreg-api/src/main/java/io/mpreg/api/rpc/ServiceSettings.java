@@ -47,7 +47,7 @@ record ServiceSettings(
                 version,
                 timeout.isEmpty() ? Optional.empty() : Optional.of(duration(timeout)),
                 resources(wanted, declared),
-                wanted != null && wanted.byName() || declared != null && declared.byName());
+                (wanted != null && wanted.byName()) || (declared != null && declared.byName()));
     }
 
     private static String text(

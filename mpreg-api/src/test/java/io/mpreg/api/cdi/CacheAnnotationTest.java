@@ -156,7 +156,7 @@ class CacheAnnotationTest {
     }
 
     @Test
-    void withoutAKeyAllParametersAreIt() {
+    void theDefaultKeyHasAllParameters() {
         try (SeContainer container = Container.of(Prices.class)) {
             Prices prices = container.select(Prices.class).get();
             assertThat(prices.list("eu", 26)).containsExactly(new Price("eu26", 1));
@@ -168,7 +168,7 @@ class CacheAnnotationTest {
     }
 
     @Test
-    void nullIsKeptUnlessItShallNotBe() {
+    void nullIsCachedUnlessTurnedOff() {
         try (SeContainer container = Container.of(Prices.class)) {
             Prices prices = container.select(Prices.class).get();
             assertThat(prices.kept("a")).isNull();
@@ -184,7 +184,7 @@ class CacheAnnotationTest {
     }
 
     @Test
-    void whatAnOptionalHoldsIsKept() {
+    void theContentOfAnOptionalIsCached() {
         try (SeContainer container = Container.of(Prices.class)) {
             Prices prices = container.select(Prices.class).get();
             assertThat(prices.find("a")).contains(new Price("a", 1));
@@ -209,7 +209,7 @@ class CacheAnnotationTest {
     }
 
     @Test
-    void ofAStageItsValueIsKept() {
+    void theValueOfAStageIsCached() {
         try (SeContainer container = Container.of(Prices.class)) {
             Prices prices = container.select(Prices.class).get();
             CompletableFuture<Price> pending = prices.pending();
@@ -391,6 +391,7 @@ class CacheAnnotationTest {
     @ApplicationScoped
     public static class Hidden {
         @MpregInvalidate(region = "r", key = "{x")
+        @SuppressWarnings("unused") // the container must refuse it
         private void drop() {}
     }
 

@@ -57,6 +57,7 @@ class DefinitionTest {
     @ApplicationScoped
     public static class Private {
         @MpregSubscribe("a")
+        @SuppressWarnings("unused") // the container must refuse it
         private void heard(String text) {}
     }
 
@@ -115,7 +116,7 @@ class DefinitionTest {
     }
 
     @Test
-    void everyProblemIsTold() {
+    void everyProblemIsReported() {
         assertRefused(WithMessage.class)
                 .satisfies(
                         e ->
@@ -160,7 +161,7 @@ class DefinitionTest {
     }
 
     @Test
-    void aTimeThatIsNone() {
+    void anInvalidDuration() {
         assertRefused(Soon.class).hasMessageContaining("cacheFor is 'soon', should be a duration");
     }
 
@@ -224,7 +225,7 @@ class DefinitionTest {
     }
 
     @Test
-    void whatNoNodeTakesRefusesTheApplicationWithClassAndMethod() {
+    void invalidValuesAreRefusedWithClassAndMethod() {
         String bean = NoNames.class.getName();
         assertThatThrownBy(() -> Container.of(NoNames.class).close())
                 .extracting(Throwables::getStackTrace)

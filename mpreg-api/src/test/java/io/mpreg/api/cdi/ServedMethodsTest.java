@@ -281,7 +281,7 @@ class ServedMethodsTest {
     }
 
     @Test
-    void aReturnAcknowledgesAndAnExceptionRefuses() throws Exception {
+    void aReturnAcknowledgesAndAnExceptionRejects() throws Exception {
         try (SeContainer container = Container.of(Consumers.class)) {
             await(5);
             assertThat(container.isRunning()).isTrue();
@@ -310,7 +310,7 @@ class ServedMethodsTest {
     }
 
     @Test
-    void aStageThatFailsRefuses() throws Exception {
+    void aFailedStageRejects() throws Exception {
         try (SeContainer container = Container.of(Consumers.class)) {
             await(5);
             Consumers bean = container.select(Consumers.class).get();

@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.wire.json.Json;
@@ -67,7 +68,7 @@ public class ConformanceIT {
     void goesOnAfterAFrameOverTheLimit() throws Exception {
         try (Protocol client = Protocol.connect()) {
             Map<String, Object> hello = client.ok("hello", Map.of());
-            assertThat(hello.get("limits").toString())
+            assertThat(requireNonNull(hello.get("limits")).toString())
                     .contains("payloadBytes=" + PAYLOAD, "frameBytes=" + FRAME);
             error(
                     client.request(
@@ -142,7 +143,7 @@ public class ConformanceIT {
             client.ok("queue.send", object(send));
             Map<String, Object> full = client.request("queue.send", object(send));
             error(full, "MPREG-1429");
-            assertThat(full.get("message").toString()).contains("capacity", "conf");
+            assertThat(requireNonNull(full.get("message")).toString()).contains("capacity", "conf");
             client.ok("queue.consume", object("'queue':'conf','consumer':'c','prefetch':1"));
             Map<String, Object> first = client.push();
             assertThat(first)
@@ -182,7 +183,7 @@ public class ConformanceIT {
     @SuppressWarnings("unchecked")
     private static Map<String, ?> object(String fields) {
         String text = "{" + fields.replace('\'', '"') + "}";
-        return (Map<String, ?>) Json.parse(text.getBytes(StandardCharsets.UTF_8));
+        return (Map<String, ?>) requireNonNull(Json.parse(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void error(Map<String, Object> reply, String code) {

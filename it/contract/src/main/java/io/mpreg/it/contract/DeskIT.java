@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -63,8 +64,8 @@ public class DeskIT {
                         .limit(10)
                         .collect(Collectors.toList());
         List<Double> shown =
-                list(summary.get("strongest")).stream()
-                        .map(q -> ((Number) q.get("magnitude")).doubleValue())
+                list(requireNonNull(summary.get("strongest"))).stream()
+                        .map(q -> requireNonNull((Number) q.get("magnitude")).doubleValue())
                         .collect(Collectors.toList());
         assertThat(shown).isEqualTo(strongest);
     }
@@ -78,13 +79,13 @@ public class DeskIT {
                                         .containsEntry("state", "COMPLETE"));
         Map<String, Object> summary = Node.json("/desk/api/summary");
 
-        Map<?, ?> first = list(summary.get("strongest")).get(0);
+        Map<?, ?> first = list(requireNonNull(summary.get("strongest"))).get(0);
         assertThat(first.get("place")).isEqualTo("22km NNE of Hualian, Taiwan");
-        Map<?, ?> airport = (Map<?, ?>) first.get("nearestAirport");
+        Map<?, ?> airport = requireNonNull((Map<?, ?>) first.get("nearestAirport"));
         assertThat(airport.get("iata")).as("nearest U.S. airport to Taiwan").isEqualTo("ROR");
 
         List<Object> types =
-                list(summary.get("timeline")).stream()
+                list(requireNonNull(summary.get("timeline"))).stream()
                         .map(e -> (Object) e.get("type"))
                         .collect(Collectors.toList());
         assertThat(types)
@@ -96,8 +97,8 @@ public class DeskIT {
                         "queue.enqueued",
                         "queue.delivered",
                         "queue.acknowledged");
-        Map<?, ?> cache = (Map<?, ?>) summary.get("cache");
-        assertThat(((Number) cache.get("hitRate")).doubleValue()).isBetween(0.5, 1.0);
+        Map<?, ?> cache = requireNonNull((Map<?, ?>) summary.get("cache"));
+        assertThat(requireNonNull((Number) cache.get("hitRate")).doubleValue()).isBetween(0.5, 1.0);
     }
 
     @Test
@@ -107,7 +108,7 @@ public class DeskIT {
     }
 
     private static double magnitude(Map<?, ?> feature) {
-        return ((Number) feature.get("mag")).doubleValue();
+        return requireNonNull((Number) feature.get("mag")).doubleValue();
     }
 
     /** Reads network and magnitude of every event from the application's data. */
@@ -115,10 +116,10 @@ public class DeskIT {
         try (ZipFile war = new ZipFile(System.getProperty("mpreg.test.sample"));
                 InputStream in =
                         war.getInputStream(war.getEntry("WEB-INF/classes/desk/earthquakes.json"))) {
-            Map<?, ?> feed = (Map<?, ?>) Json.parse(in.readAllBytes());
+            Map<?, ?> feed = requireNonNull((Map<?, ?>) Json.parse(in.readAllBytes()));
             List<Map<?, ?>> features = new ArrayList<>();
-            for (Map<?, ?> feature : list(feed.get("features"))) {
-                Map<?, ?> properties = (Map<?, ?>) feature.get("properties");
+            for (Map<?, ?> feature : list(requireNonNull(feed.get("features")))) {
+                Map<?, ?> properties = requireNonNull((Map<?, ?>) feature.get("properties"));
                 Map<String, Object> kept = new LinkedHashMap<>();
                 kept.put("net", properties.get("net"));
                 kept.put("mag", properties.get("mag"));

@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -75,7 +76,7 @@ public class FaultIT {
     }
 
     @Test
-    void whatIsRegisteredComesBackAfterEveryCut() throws Exception {
+    void registrationsAreRestoredAfterEveryCut() throws Exception {
         try (RemoteMpregClient client = behindTheProxy();
                 RemoteMpregClient other = direct()) {
             List<ConnectionState> states = new CopyOnWriteArrayList<>();
@@ -159,7 +160,7 @@ public class FaultIT {
     }
 
     @Test
-    void whatIsSentAgainAfterACutIsKeptOnce() throws Exception {
+    void aRetryAfterACutIsDeduplicated() throws Exception {
         int messages = 200;
         String queue = "sent-again";
         try (RemoteMpregClient client = behindTheProxy();
@@ -192,7 +193,7 @@ public class FaultIT {
     }
 
     @Test
-    void aConnectionThatOnlySeemsToBeThereIsGivenUp() throws Exception {
+    void aHalfOpenConnectionIsClosed() throws Exception {
         try (RemoteMpregClient client = behindTheProxy();
                 RemoteMpregClient other = direct()) {
             Registered registered = new Registered(client, "silent");
@@ -306,7 +307,7 @@ public class FaultIT {
             client.rpc()
                     .register(
                             FunctionSpec.named(name + ".twice"),
-                            call -> call.<Integer>arg(0, Integer.class) * 2);
+                            call -> requireNonNull(call.<Integer>arg(0, Integer.class)) * 2);
         }
 
         void assertWorks(MpregClient other) {

@@ -17,16 +17,16 @@ final class FaultProxy implements AutoCloseable {
 
     private static final int BUFFER = 8192;
 
-    private final ServerSocket door;
-    private final Set<Way> ways = ConcurrentHashMap.newKeySet();
+    private final ServerSocket listener;
+    private final Set<Tunnel> tunnels = ConcurrentHashMap.newKeySet();
     private final AtomicInteger made = new AtomicInteger();
     private volatile int chunk = BUFFER;
     private volatile long pauseMs;
     private volatile boolean silent;
     private volatile boolean refusing;
 
-    private FaultProxy(ServerSocket door) {
-        this.door = door;
+    private FaultProxy(ServerSocket listener) {
+        this.listener = listener;
     }
 
     static FaultProxy open() throws IOException {
@@ -37,7 +37,7 @@ final class FaultProxy implements AutoCloseable {
     }
 
     String webSocket() {
-        return "ws://127.0.0.1:" + door.getLocalPort() + "/mpreg/ws";
+        return "ws://127.0.0.1:" + listener.getLocalPort() + "/mpreg/ws";
     }
 
     /** Returns the number of connections so far. */
@@ -63,18 +63,18 @@ final class FaultProxy implements AutoCloseable {
 
     /** Cuts every connection now. */
     void cut() {
-        ways.forEach(Way::cut);
+        tunnels.forEach(Tunnel::cut);
     }
 
     /** Cuts every connection after that many more bytes from the server, usually within a frame. */
     void cutAfter(int bytes) {
-        ways.forEach(way -> way.allowance.set(bytes));
+        tunnels.forEach(tunnel -> tunnel.allowance.set(bytes));
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket client = door.accept();
+                Socket client = listener.accept();
                 if (refusing) {
                     client.close();
                     continue;
@@ -87,9 +87,9 @@ final class FaultProxy implements AutoCloseable {
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
                 made.incrementAndGet();
-                new Way(client, server).begin();
+                new Tunnel(client, server).begin();
             } catch (IOException e) {
-                continue; // the proxy is closed, or one connection failed and the client retries
+                // the proxy is closed, or one connection failed and the client retries
             }
         }
     }
@@ -102,24 +102,24 @@ final class FaultProxy implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         cut();
     }
 
     /** One connection in both directions. */
-    private final class Way {
+    private final class Tunnel {
 
         private final Socket client;
         private final Socket server;
         private final AtomicInteger allowance = new AtomicInteger(Integer.MAX_VALUE);
 
-        Way(Socket client, Socket server) {
+        Tunnel(Socket client, Socket server) {
             this.client = client;
             this.server = server;
         }
 
         void begin() {
-            ways.add(this);
+            tunnels.add(this);
             start("fault-proxy-up", () -> pump(client, server, false));
             start("fault-proxy-down", () -> pump(server, client, true));
         }
@@ -161,7 +161,7 @@ final class FaultProxy implements AutoCloseable {
         }
 
         void cut() {
-            ways.remove(this);
+            tunnels.remove(this);
             quietly(client);
             quietly(server);
         }

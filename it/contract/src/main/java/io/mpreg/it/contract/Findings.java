@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
@@ -13,7 +14,8 @@ final class Findings {
 
     static void assertRight(Map<String, Object> seen, String name, String attachment) {
         assertThat(seen).containsEntry("attachment", attachment);
-        assertThat(new BigDecimal(seen.get("graph.gross").toString())).isEqualByComparingTo("125");
+        assertThat(new BigDecimal(requireNonNull(seen.get("graph.gross")).toString()))
+                .isEqualByComparingTo("125");
         assertThat(seen)
                 .containsEntry("graph.order", List.of("a"))
                 .containsEntry(

@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,7 +91,9 @@ public class HandshakeIT {
                 .satisfies(
                         e ->
                                 assertThat(
-                                                ((WebSocketHandshakeException) e.getCause())
+                                                requireNonNull(
+                                                                (WebSocketHandshakeException)
+                                                                        e.getCause())
                                                         .getResponse()
                                                         .statusCode())
                                         .isEqualTo(401));
@@ -208,7 +211,9 @@ public class HandshakeIT {
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(200);
-        Map<?, ?> body = (Map<?, ?>) Json.parse(answer.body().getBytes(StandardCharsets.UTF_8));
+        Map<?, ?> body =
+                requireNonNull(
+                        (Map<?, ?>) Json.parse(answer.body().getBytes(StandardCharsets.UTF_8)));
         String query = "?ticket=" + body.get("ticket");
         try (Protocol page =
                 Protocol.connect(TestKeys.trusting(), query, Map.of("Origin", Node.https()))) {

@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -96,7 +98,7 @@ public class InjectionIT {
                         });
     }
 
-    private static Object twice(Protocol protocol) throws Exception {
+    private static @Nullable Object twice(Protocol protocol) throws Exception {
         Map<String, Object> reply =
                 protocol.ok(
                         "rpc.call",
@@ -110,7 +112,7 @@ public class InjectionIT {
                                                 "annotated.twice",
                                                 "args",
                                                 List.of(21)))));
-        return ((Map<?, ?>) reply.get("results")).get("x");
+        return requireNonNull((Map<?, ?>) reply.get("results")).get("x");
     }
 
     private static void assertScenario(String application, String attachment) throws Exception {

@@ -1,5 +1,7 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -49,6 +51,7 @@ final class Node {
     @SuppressWarnings("unchecked")
     static Map<String, Object> json(String path) throws IOException, InterruptedException {
         return (Map<String, Object>)
-                Json.parse(get(path).getBytes(java.nio.charset.StandardCharsets.UTF_8));
+                requireNonNull(
+                        Json.parse(get(path).getBytes(java.nio.charset.StandardCharsets.UTF_8)));
     }
 }

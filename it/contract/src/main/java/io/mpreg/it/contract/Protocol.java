@@ -1,5 +1,7 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.wire.json.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,11 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** A minimal client of the JSON protocol. */
 final class Protocol implements AutoCloseable, WebSocket.Listener {
 
-    private static final long PATIENCE_S = 30;
+    private static final long TIMEOUT_S = 30;
 
     private final Map<String, CompletableFuture<Map<String, Object>>> open =
             new ConcurrentHashMap<>();
@@ -30,6 +33,8 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     private volatile String closeReason = "";
     private final AtomicInteger ids = new AtomicInteger();
     private final StringBuilder text = new StringBuilder();
+
+    @SuppressWarnings("NullAway.Init") // connect sets it; the handshake needs this listener first
     private WebSocket socket;
 
     private Protocol() {}
@@ -107,7 +112,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
         Map<String, Object> frame = new LinkedHashMap<>(Map.of("op", op, "id", id));
         frame.putAll(fields);
         send(new String(Json.write(frame), StandardCharsets.UTF_8));
-        return reply.get(PATIENCE_S, TimeUnit.SECONDS);
+        return reply.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     /** Sends a raw frame. */
@@ -117,16 +122,16 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
 
     /** Waits for the next frame that is not a reply to a known request. */
     Map<String, Object> push() throws InterruptedException {
-        Map<String, Object> push = pushes.poll(PATIENCE_S, TimeUnit.SECONDS);
+        Map<String, Object> push = pushes.poll(TIMEOUT_S, TimeUnit.SECONDS);
         if (push == null) {
-            throw new AssertionError("nothing came within " + PATIENCE_S + " s");
+            throw new AssertionError("nothing came within " + TIMEOUT_S + " s");
         }
         return push;
     }
 
     /** Waits for the server's close code. */
     int closeCode() throws Exception {
-        return closed.get(PATIENCE_S, TimeUnit.SECONDS);
+        return closed.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     /** Returns the server's close reason, once the code has arrived. */
@@ -135,10 +140,11 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
+    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
         text.append(data);
         if (last) {
-            Object frame = Json.parse(text.toString().getBytes(StandardCharsets.UTF_8));
+            Object frame =
+                    requireNonNull(Json.parse(text.toString().getBytes(StandardCharsets.UTF_8)));
             text.setLength(0);
             if (frame instanceof List<?> batch) {
                 batch.forEach(this::take);
@@ -163,7 +169,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     @Override
-    public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
+    public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
         closeReason = reason;
         closed.complete(code);
         return null;

@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -96,7 +97,10 @@ public class ProtocolIT {
                             () -> {
                                 try {
                                     Map<String, Object> invoke = provider.push();
-                                    String text = ((List<?>) invoke.get("args")).get(0).toString();
+                                    String text =
+                                            requireNonNull((List<?>) invoke.get("args"))
+                                                    .get(0)
+                                                    .toString();
                                     provider.request(
                                             "rpc.return",
                                             Map.of(
@@ -175,9 +179,10 @@ public class ProtocolIT {
                     client.ok("publish", Map.of("topic", "wire.t", "correlationId", "wire-c"));
             assertThat(receipt).containsEntry("correlationId", "wire-c");
             List<?> events =
-                    (List<?>)
-                            client.ok("monitor.timeline", Map.of("correlationId", "wire-c"))
-                                    .get("events");
+                    requireNonNull(
+                            (List<?>)
+                                    client.ok("monitor.timeline", Map.of("correlationId", "wire-c"))
+                                            .get("events"));
             assertThat(events.toString()).contains("message.published");
         }
     }
@@ -189,7 +194,7 @@ public class ProtocolIT {
             Map<String, Object> bad =
                     client.request("subscribe", Map.of("patterns", List.of("a.b*")));
             assertError(bad, "MPREG-1400");
-            assertThat(((Map<?, ?>) bad.get("details")).keySet().toString())
+            assertThat(requireNonNull((Map<?, ?>) bad.get("details")).keySet().toString())
                     .contains("field", "reason", "op");
             assertError(client.request("publish", Map.of("topic", "mpreg.x")), "MPREG-1403");
             assertError(client.request("queue.purge", Map.of("queue", "none")), "MPREG-1404");
@@ -201,7 +206,7 @@ public class ProtocolIT {
                             Map.of(
                                     "commands",
                                     List.of(Map.of("name", "x", "function", "nobody.has.it"))));
-            assertThat(reply.get("outcomes").toString()).contains("MPREG-1001");
+            assertThat(requireNonNull(reply.get("outcomes")).toString()).contains("MPREG-1001");
             client.ok("ping", Map.of());
         }
     }
@@ -220,7 +225,10 @@ public class ProtocolIT {
             client.ok("queue.create", Map.of("queue", "ex-q"));
             client.ok("queue.bind", Map.of("queue", "ex-q", "patterns", List.of("ex.*")));
             List<?> receivers =
-                    (List<?>) client.ok("route.explain", Map.of("topic", "ex.a")).get("receivers");
+                    requireNonNull(
+                            (List<?>)
+                                    client.ok("route.explain", Map.of("topic", "ex.a"))
+                                            .get("receivers"));
             assertThat(receivers.toString()).contains("PUBSUB", "QUEUE", "ex-q");
             client.ok("queue.delete", Map.of("queue", "ex-q"));
         }

@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -75,19 +76,24 @@ public class RpcIT {
             request.put("progress", true);
             Map<String, Object> reply = caller.ok("rpc.call", request);
 
-            Map<?, ?> report = (Map<?, ?>) ((Map<?, ?>) reply.get("results")).get("report");
+            Map<?, ?> report =
+                    requireNonNull(
+                            (Map<?, ?>)
+                                    requireNonNull((Map<?, ?>) reply.get("results")).get("report"));
             assertThat(report.get("label")).isEqualTo("s-7/hot");
-            assertThat(number(report.get("score"))).isEqualTo(148);
-            assertThat(number(reply.get("successRate"))).isEqualTo(100);
+            assertThat(number(requireNonNull(report.get("score")))).isEqualTo(148);
+            assertThat(number(requireNonNull(reply.get("successRate")))).isEqualTo(100);
             assertThat((List<?>) reply.get("intermediate")).hasSize(6);
-            assertThat(((Map<?, ?>) reply.get("summary")).get("levels")).isEqualTo(6L);
+            assertThat(requireNonNull((Map<?, ?>) reply.get("summary")).get("levels"))
+                    .isEqualTo(6L);
             assertThat(((Map<?, ?>) reply.get("outcomes"))).hasSize(8);
 
             List<String> course = new ArrayList<>();
             while (course.size() < 16) {
                 Map<String, Object> event = watcher.push();
-                assertThat(event.get("headers").toString()).contains("pipeline-trace");
-                if (!event.get("topic").toString().endsWith(".progress")) {
+                assertThat(requireNonNull(event.get("headers")).toString())
+                        .contains("pipeline-trace");
+                if (!requireNonNull(event.get("topic")).toString().endsWith(".progress")) {
                     course.add(event.get("topic").toString());
                 }
             }
@@ -125,8 +131,9 @@ public class RpcIT {
     }
 
     private static String timeline(Protocol client, String correlationId) throws Exception {
-        return client.ok("monitor.timeline", Map.of("correlationId", correlationId))
-                .get("events")
+        return requireNonNull(
+                        client.ok("monitor.timeline", Map.of("correlationId", correlationId))
+                                .get("events"))
                 .toString();
     }
 
@@ -157,7 +164,7 @@ public class RpcIT {
             CompletableFuture<Map<String, Object>> reply = calling(caller, "leaving.slow");
             assertThat(provider.push()).containsEntry("op", "rpc.invoke");
             provider.close();
-            assertThat(reply.get(30, TimeUnit.SECONDS).get("outcomes").toString())
+            assertThat(requireNonNull(reply.get(30, TimeUnit.SECONDS).get("outcomes")).toString())
                     .contains("FAILED")
                     .contains("MPREG-1006");
         }
@@ -194,18 +201,22 @@ public class RpcIT {
                     Map.of("invocation", invocation, "percent", 40, "step", "counting"));
             Map<String, Object> monitored =
                     other.ok("rpc.monitor", Map.of("commandId", "watched.slow:x"));
-            assertThat(monitored.get("progress").toString()).contains("40").contains("counting");
-            assertThat(other.ok("rpc.active", Map.of()).get("commands").toString())
+            assertThat(requireNonNull(monitored.get("progress")).toString())
+                    .contains("40")
+                    .contains("counting");
+            assertThat(requireNonNull(other.ok("rpc.active", Map.of()).get("commands")).toString())
                     .contains("watched.slow");
             assertThat(other.ok("rpc.cancel", Map.of("requestId", "watched.slow")))
                     .containsEntry("cancelled", true);
             assertThat(provider.push())
                     .containsEntry("op", "rpc.cancelled")
                     .containsEntry("invocation", invocation);
-            assertThat(reply.get(30, TimeUnit.SECONDS).get("outcomes").toString())
+            assertThat(requireNonNull(reply.get(30, TimeUnit.SECONDS).get("outcomes")).toString())
                     .contains("CANCELLED")
                     .contains("MPREG-1005");
-            assertThat(other.ok("rpc.analytics", Map.of()).get("functions").toString())
+            assertThat(
+                            requireNonNull(other.ok("rpc.analytics", Map.of()).get("functions"))
+                                    .toString())
                     .contains("watched.slow");
         }
     }

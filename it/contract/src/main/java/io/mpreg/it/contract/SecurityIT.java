@@ -1,5 +1,6 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,7 +81,8 @@ public class SecurityIT {
                 .satisfies(
                         e -> {
                             HttpResponse<?> answer =
-                                    ((WebSocketHandshakeException) e.getCause()).getResponse();
+                                    requireNonNull((WebSocketHandshakeException) e.getCause())
+                                            .getResponse();
                             assertThat(answer.statusCode()).isEqualTo(401);
                             assertThat(answer.headers().firstValue("WWW-Authenticate")).isPresent();
                         });
@@ -134,7 +136,9 @@ public class SecurityIT {
         HttpResponse<String> answer = ticket("ann");
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.headers().firstValue("Cache-Control").orElse("")).contains("no-store");
-        Map<?, ?> body = (Map<?, ?>) Json.parse(answer.body().getBytes(StandardCharsets.UTF_8));
+        Map<?, ?> body =
+                requireNonNull(
+                        (Map<?, ?>) Json.parse(answer.body().getBytes(StandardCharsets.UTF_8)));
         assertThat(body.get("expiresInMs")).isEqualTo(30_000L);
         String query = "?ticket=" + body.get("ticket");
         try (Protocol page = as("", query, "Origin", Node.http())) {
@@ -148,7 +152,9 @@ public class SecurityIT {
     @Test
     void aTicketDoesNotMakeAPageOfAnotherOriginWelcome() throws Exception {
         Map<?, ?> body =
-                (Map<?, ?>) Json.parse(ticket("ann").body().getBytes(StandardCharsets.UTF_8));
+                requireNonNull(
+                        (Map<?, ?>)
+                                Json.parse(ticket("ann").body().getBytes(StandardCharsets.UTF_8)));
         assertThat(
                         as(
                                         "",
@@ -178,7 +184,7 @@ public class SecurityIT {
     }
 
     @Test
-    void whatIsSentCarriesTheNameOfItsSender() throws Exception {
+    void messagesAndCallsCarryThePrincipal() throws Exception {
         RemoteOptions options = RemoteOptions.to(Node.webSocket());
         try (RemoteMpregClient ann = MpregClients.connect(options.basic("ann", "ann-secret"));
                 RemoteMpregClient bob = MpregClients.connect(options.basic("bob", "bob-secret"))) {

@@ -38,7 +38,7 @@ public abstract class TrafficContract {
 
     private static Payload payload(int seed) {
         Random random = new Random(seed);
-        byte[] bytes = new byte[random.nextInt(1 << 5 + random.nextInt(11))];
+        byte[] bytes = new byte[random.nextInt(1 << (5 + random.nextInt(11)))];
         random.nextBytes(bytes);
         return new Payload("application/octet-stream", bytes);
     }

@@ -1,5 +1,7 @@
 package io.mpreg.it.contract;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +44,7 @@ final class WireProvider implements AutoCloseable {
 
     private void answer(Map<String, Object> invoke) throws Exception {
         Object invocation = invoke.get("invocation");
-        Function<List<?>, ?> body = bodies.get((String) invoke.get("function"));
+        Function<List<?>, ?> body = requireNonNull(bodies.get((String) invoke.get("function")));
         Object value = body.apply((List<?>) invoke.get("args"));
         protocol.ok("rpc.return", Map.of("invocation", invocation, "value", value));
     }

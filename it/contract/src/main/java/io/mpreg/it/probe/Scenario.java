@@ -1,5 +1,7 @@
 package io.mpreg.it.probe;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
@@ -34,7 +36,7 @@ import java.util.stream.Collectors;
  */
 public final class Scenario {
 
-    private static final long PATIENCE_S = 20;
+    private static final long TIMEOUT_S = 20;
 
     private final MpregClient mpreg;
     private final String name;
@@ -68,7 +70,10 @@ public final class Scenario {
     private void graph(Map<String, Object> seen) {
         FunctionSpec tax = FunctionSpec.named(name + ".tax").resources("rates").version("1.2");
         try (Registration provided =
-                mpreg.rpc().register(tax, c -> c.<Order>arg(0, Order.class).price() * 0.25)) {
+                mpreg.rpc()
+                        .register(
+                                tax,
+                                c -> requireNonNull(c.<Order>arg(0, Order.class)).price() * 0.25)) {
             RpcResult result =
                     mpreg.rpc()
                             .execute(
@@ -97,7 +102,7 @@ public final class Scenario {
                                                             Ref.to("fails")))
                                             .summary(true));
             seen.put("graph.gross", result.result("gross").as(Double.class));
-            seen.put("graph.order", result.result("order").as(Order.class).lines());
+            seen.put("graph.order", requireNonNull(result.result("order").as(Order.class)).lines());
             seen.put(
                     "graph.outcomes",
                     result.outcomes().entrySet().stream()
@@ -115,7 +120,7 @@ public final class Scenario {
                         .subscribe(
                                 name + ".*.created.#",
                                 Order.class,
-                                m -> heard.add(m.topic() + "=" + m.body().id()))) {
+                                m -> heard.add(m.topic() + "=" + requireNonNull(m.body()).id()))) {
             PublishReceipt receipt =
                     mpreg.topics()
                             .publish(
@@ -125,8 +130,8 @@ public final class Scenario {
             mpreg.topics().publish(name + ".eu.deleted", new Order("o3", 1, List.of()));
             mpreg.topics().publish(name + ".us.created", new Order("o4", 1, List.of()));
             seen.put("topics.matched", receipt.matched());
-            seen.put("topics.first", heard.poll(PATIENCE_S, TimeUnit.SECONDS));
-            seen.put("topics.second", heard.poll(PATIENCE_S, TimeUnit.SECONDS));
+            seen.put("topics.first", heard.poll(TIMEOUT_S, TimeUnit.SECONDS));
+            seen.put("topics.second", heard.poll(TIMEOUT_S, TimeUnit.SECONDS));
         }
         seen.put("topics.afterwards", mpreg.topics().publish(name + ".eu.created", 1).matched());
     }
@@ -149,7 +154,10 @@ public final class Scenario {
                                 queue,
                                 Order.class,
                                 delivery -> {
-                                    attempts.add(delivery.attempt() + ":" + delivery.body().id());
+                                    attempts.add(
+                                            delivery.attempt()
+                                                    + ":"
+                                                    + requireNonNull(delivery.body()).id());
                                     if (delivery.attempt() == 1) {
                                         delivery.nack(
                                                 io.mpreg.api.queue.Refusal.delay(
@@ -158,9 +166,9 @@ public final class Scenario {
                                         delivery.ack().thenAccept(acknowledged::add);
                                     }
                                 })) {
-            seen.put("queue.first", attempts.poll(PATIENCE_S, TimeUnit.SECONDS));
-            seen.put("queue.second", attempts.poll(PATIENCE_S, TimeUnit.SECONDS));
-            seen.put("queue.acknowledged", acknowledged.poll(PATIENCE_S, TimeUnit.SECONDS));
+            seen.put("queue.first", attempts.poll(TIMEOUT_S, TimeUnit.SECONDS));
+            seen.put("queue.second", attempts.poll(TIMEOUT_S, TimeUnit.SECONDS));
+            seen.put("queue.acknowledged", acknowledged.poll(TIMEOUT_S, TimeUnit.SECONDS));
         }
         seen.put("queue.depth", mpreg.queues().info(queue).orElseThrow().stats().depth());
         List<String> timeline =
@@ -213,7 +221,7 @@ public final class Scenario {
                         (end, failure) ->
                                 ((MpregException)
                                                 (failure instanceof CompletionException
-                                                        ? failure.getCause()
+                                                        ? requireNonNull(failure.getCause())
                                                         : failure))
                                         .code()
                                         .id())

@@ -1,5 +1,7 @@
 package io.mpreg.sample.desk;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Registration;
@@ -51,22 +53,25 @@ public class Desk {
                                         .description("the airport nearest to a place"),
                                 call ->
                                         functions.nearestAirport(
-                                                call.arg(0, Double.class),
-                                                call.arg(1, Double.class))));
+                                                requireNonNull(call.arg(0, Double.class)),
+                                                requireNonNull(call.arg(1, Double.class)))));
         open.push(
                 mpreg.rpc()
                         .register(
                                 FunctionSpec.named("quake.energy").idempotent(true),
-                                call -> functions.energy(call.arg(0, Double.class))));
+                                call ->
+                                        functions.energy(
+                                                requireNonNull(call.arg(0, Double.class)))));
         open.push(
                 mpreg.rpc()
                         .register(
                                 FunctionSpec.named("quake.severity").idempotent(true),
                                 call ->
                                         Severity.of(
-                                                call.kwarg("joules", Double.class),
-                                                call.kwarg("depthKm", Double.class),
-                                                call.kwarg("airportKm", Double.class))));
+                                                requireNonNull(call.kwarg("joules", Double.class)),
+                                                requireNonNull(call.kwarg("depthKm", Double.class)),
+                                                requireNonNull(
+                                                        call.kwarg("airportKm", Double.class)))));
         mpreg.queues().create(QueueSpec.named(ALERTS));
         open.push(mpreg.queues().consume(ALERTS, Quake.class, this::alert));
         open.push(
@@ -78,16 +83,16 @@ public class Desk {
     }
 
     private void quake(Message<Quake> message) {
-        Quake quake = message.body();
+        Quake quake = requireNonNull(message.body());
         String correlationId =
                 message.headers().correlationId().orElseGet(() -> message.id().toString());
         RpcResult found = mpreg.rpc().execute(question(quake).correlationId(correlationId));
         EnrichedQuake enriched =
                 new EnrichedQuake(
                         quake,
-                        found.result("airport").as(NearestAirport.class),
-                        found.result("energy").as(Double.class),
-                        found.result("severity").as(Severity.class));
+                        requireNonNull(found.result("airport").as(NearestAirport.class)),
+                        requireNonNull(found.result("energy").as(Double.class)),
+                        requireNonNull(found.result("severity").as(Severity.class)));
         if (quake.magnitude() >= ALERT_MAGNITUDE) {
             mpreg.queues()
                     .send(
@@ -113,7 +118,7 @@ public class Desk {
     }
 
     private void alert(Delivery<Quake> delivery) {
-        String id = delivery.body().id();
+        String id = requireNonNull(delivery.body()).id();
         delivery.ack().thenAccept(first -> ledger.alertAcknowledged(id));
     }
 

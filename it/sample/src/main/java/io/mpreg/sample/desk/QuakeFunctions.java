@@ -1,5 +1,7 @@
 package io.mpreg.sample.desk;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
@@ -25,11 +27,12 @@ public class QuakeFunctions {
         Cell cell = Cell.of(latitude, longitude);
         CacheClient cells = mpreg.cache(REGION);
         CellAirports among =
-                cells.getOrLoad(
-                        cell.key(),
-                        CellAirports.class,
-                        key -> new CellAirports(airports.candidates(cell)),
-                        PutOptions.NONE.tags(TAG));
+                requireNonNull(
+                        cells.getOrLoad(
+                                cell.key(),
+                                CellAirports.class,
+                                key -> new CellAirports(airports.candidates(cell)),
+                                PutOptions.NONE.tags(TAG)));
         return AirportIndex.nearest(among.airports(), latitude, longitude);
     }
 

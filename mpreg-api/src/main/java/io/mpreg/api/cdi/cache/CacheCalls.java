@@ -8,12 +8,12 @@ import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.MpregCache;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.concurrent.Futures;
 import jakarta.interceptor.InvocationContext;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -243,10 +243,7 @@ public final class CacheCalls {
         if (failure == null) {
             mine.complete(value);
         } else {
-            mine.completeExceptionally(
-                    failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure);
+            mine.completeExceptionally(Futures.unwrap(failure));
         }
     }
 

@@ -23,7 +23,7 @@ record ValuePath(String source, List<String> steps) {
     void check(Class<?> type) {
         Class<?> at = type;
         for (String step : steps) {
-            if (Modifier.isAbstract(at.getModifiers()) && !at.isPrimitive()
+            if ((Modifier.isAbstract(at.getModifiers()) && !at.isPrimitive())
                     || at == Object.class
                     || at == Optional.class) {
                 return;
@@ -88,7 +88,7 @@ record ValuePath(String source, List<String> steps) {
                     return Optional.of(method);
                 }
             } catch (NoSuchMethodException e) {
-                continue;
+                // Try the next naming convention.
             }
         }
         return Optional.empty();

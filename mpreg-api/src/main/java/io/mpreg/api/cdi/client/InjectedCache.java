@@ -43,7 +43,7 @@ final class InjectedCache implements CacheClient {
     private CacheClient cache() {
         AttachedNode now = node.attach();
         Held known = held;
-        if (known != null && known.at() == now) {
+        if (known != null && known.at().isSame(now)) {
             return known.cache();
         }
         CacheClient made = now.client().cache(region);

@@ -76,7 +76,7 @@ public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patie
         List<MpregConfigException> refusals = new ArrayList<>();
         for (String key : KEYS.keys()) {
             try {
-                source.apply(key);
+                var unused = source.apply(key);
             } catch (MpregConfigException e) {
                 refusals.add(e);
             }

@@ -75,7 +75,7 @@ final class BeanInvoker implements AutoCloseable {
                     return Optional.of(
                             candidate.getMethod(method.getName(), method.getParameterTypes()));
                 } catch (NoSuchMethodException e) {
-                    continue;
+                    // Another interface may have the method.
                 }
             }
         }

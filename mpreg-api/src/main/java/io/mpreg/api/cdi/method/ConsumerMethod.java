@@ -14,9 +14,9 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.concurrent.Futures;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Type;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -112,11 +112,7 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
             if (failure == null) {
                 logFailure(delivery.ack());
             } else {
-                reject(
-                        delivery,
-                        failure instanceof CompletionException && failure.getCause() != null
-                                ? failure.getCause()
-                                : failure);
+                reject(delivery, Futures.unwrap(failure));
             }
         } finally {
             running.leave();

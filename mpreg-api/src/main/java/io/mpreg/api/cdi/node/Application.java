@@ -73,6 +73,7 @@ public record Application(
                 .orElse(UNNAMED);
     }
 
+    @SuppressWarnings("BanJNDI") // constant java: names only
     private static Optional<String> lookup(String name) {
         try {
             return Optional.ofNullable(InitialContext.<String>doLookup(name));

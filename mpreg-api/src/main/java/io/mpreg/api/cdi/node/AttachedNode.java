@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.spi.MpregNode;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node that the application has found.
@@ -17,5 +18,13 @@ public record AttachedNode(MpregClient client, Attachment attachment, Optional<M
     /** Returns whether the client calls the given node directly. */
     boolean leadsTo(Optional<MpregNode> other) {
         return node.isPresent() && other.isPresent() && node.get() == other.get();
+    }
+
+    /**
+     * Returns whether both are one attachment. Attaching to the same node again makes a new one.
+     */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    public boolean isSame(@Nullable AttachedNode other) {
+        return this == other;
     }
 }

@@ -28,6 +28,7 @@ record ManagedThreads(Executor executor, Executor context, ClientThreads clock)
      * @throws NamingException if the thread runs no component, or the server has no managed
      *     executor
      */
+    @SuppressWarnings("BanJNDI") // constant java: names only
     static ManagedThreads capture() throws NamingException {
         ManagedExecutorService executor =
                 InitialContext.doLookup("java:comp/DefaultManagedExecutorService");

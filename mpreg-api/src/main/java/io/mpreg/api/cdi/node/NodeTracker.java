@@ -73,7 +73,7 @@ public final class NodeTracker implements AutoCloseable {
     }
 
     boolean isCurrent(AttachedNode node) {
-        return attached.get() == node;
+        return node.isSame(attached.get());
     }
 
     /** Returns the node if there is one, without waiting. */

@@ -69,7 +69,7 @@ public final class TrackedRegistration<R extends Registration> {
 
     boolean isAt(AttachedNode node) {
         Registered<R> now = registered;
-        return now != null && now.at() == node;
+        return now != null && now.at().isSame(node);
     }
 
     public String id() {

@@ -69,7 +69,7 @@ class ApplicationSettingsTest {
     }
 
     @Test
-    void everyProblemIsTold() {
+    void everyProblemIsReported() {
         assertThatThrownBy(
                         () ->
                                 read(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregConfigException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ class KeyStoresTest {
                                 "secret"));
         all.addAll(List.of(more));
         Process process = new ProcessBuilder(all).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes());
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
     }
 
@@ -117,7 +118,7 @@ class KeyStoresTest {
     }
 
     @Test
-    void whatIsWrongIsNamed() {
+    void errorsNameTheirCause() {
         assertTrustRefused("nowhere.p12", "secret").hasMessageContaining("there is no such file");
         assertTrustRefused("none.p12", "secret")
                 .hasMessageContaining("it is not a PKCS12 or JKS key store");

@@ -33,7 +33,7 @@ class KnownKeysTest {
     }
 
     @Test
-    void whatOthersSetInTheEnvironmentIsLeftAlone() {
+    void unrelatedVariablesAreIgnored() {
         // Kubernetes does so for a service with the name "mpreg".
         assertThat(
                         unknown(

@@ -4,8 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
-import io.mpreg.api.cache.AtomicOperation;
-import io.mpreg.api.cache.AtomicResult;
 import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
@@ -35,6 +33,7 @@ public final class MemoryCache {
     }
 
     /** The client methods that the tests need. */
+    @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private final class Client {
         private final ValueCodec codec;
 
@@ -130,10 +129,6 @@ public final class MemoryCache {
             int before = entries.size();
             entries.clear();
             return before;
-        }
-
-        AtomicResult atomic(String key, AtomicOperation operation, Object expected, Object value) {
-            throw new UnsupportedOperationException();
         }
     }
 }

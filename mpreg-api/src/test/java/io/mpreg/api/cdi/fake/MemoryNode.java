@@ -109,6 +109,7 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
     }
 
     /** The client methods that the tests need. */
+    @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

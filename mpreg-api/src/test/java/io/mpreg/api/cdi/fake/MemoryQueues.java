@@ -176,6 +176,7 @@ public final class MemoryQueues {
     }
 
     /** The client methods that the tests need. */
+    @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

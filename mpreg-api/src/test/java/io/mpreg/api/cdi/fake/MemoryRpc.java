@@ -14,7 +14,6 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,22 +88,10 @@ public final class MemoryRpc {
     }
 
     /** The context methods that the tests need. */
-    private record Context(String function, List<Value> args, Map<String, Value> kwargs) {
-
-        <T> T arg(int index, Type type) {
-            return args.get(index).as(type);
-        }
-
-        <T> T kwarg(String name, Type type) {
-            return kwargs.get(name).as(type);
-        }
-
-        String command() {
-            return "command";
-        }
-    }
+    private record Context(String function, List<Value> args, Map<String, Value> kwargs) {}
 
     /** The client methods that the tests need. */
+    @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private final class Client {
         private final ValueCodec codec;
         private final Executor context;

@@ -45,7 +45,7 @@ class NodeLocatorTest {
 
     @Test
     void anAddressGoesBeforeANodeInThisJvm() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 MemoryNode here = MemoryNode.published("here");
                 NodeTracker node =
                         node(

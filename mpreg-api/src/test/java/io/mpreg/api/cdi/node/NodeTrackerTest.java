@@ -92,7 +92,7 @@ class NodeTrackerTest {
     }
 
     @Test
-    void whatFailsIsTriedAgainLessAndLessOften() {
+    void aFailedRegistrationIsRetriedWithBackoff() {
         try (MemoryNode here = MemoryNode.published("here")) {
             Registration other =
                     here.client("other", Codecs.plain())
@@ -134,7 +134,7 @@ class NodeTrackerTest {
     }
 
     @Test
-    void whatWasTakenBackIsNotPutInPlaceAtTheNextNode() {
+    void aClosedRegistrationDoesNotMoveToTheNextNode() {
         TrackedRegistration<Registration> tracked = function("f");
         try (MemoryNode first = MemoryNode.published("first")) {
             new RegistrationHandle<>(node, node.register(tracked)).close();
@@ -164,7 +164,7 @@ class NodeTrackerTest {
     }
 
     @Test
-    void whereTheNodeDoesNotAnswerOnlyOneWaitsForIt() {
+    void onlyOneRegistrationWaitsForAnUnavailableNode() {
         List<String> asked = new ArrayList<>();
         List<TrackedRegistration<Registration>> all = new ArrayList<>();
         for (String name : List.of("first", "second")) {
@@ -186,7 +186,7 @@ class NodeTrackerTest {
     }
 
     @Test
-    void whatANodeNeverTakesIsNotTriedAgain() {
+    void aBadRequestIsNotRetried() {
         List<String> asked = new ArrayList<>();
         TrackedRegistration<Registration> wrong =
                 new TrackedRegistration<>(

@@ -55,18 +55,18 @@ class TrackedRegistrationTest {
     }
 
     @Test
-    void whoComesLateWithAnEarlierNodeChangesNothing() {
+    void aReplacedNodeIsIgnored() {
         TrackedRegistration<Registration> tracked = tracked();
         AttachedNode first = reached();
         AttachedNode second = reached();
-        tracked.registerWith(second, at -> at == second);
-        assertThat(tracked.registerWith(first, at -> at == second)).isFalse();
+        tracked.registerWith(second, second::isSame);
+        assertThat(tracked.registerWith(first, second::isSame)).isFalse();
         assertThat(registered).containsExactly("first");
         assertThat(tracked.isAt(second)).isTrue();
     }
 
     @Test
-    void whatIsTakenBackIsNotPlacedAgain() {
+    void aClosedRegistrationIsNotRepeated() {
         TrackedRegistration<Registration> tracked = tracked();
         tracked.registerWith(reached(), at -> true);
         assertThat(tracked.end(registration -> true)).isTrue();
@@ -77,7 +77,7 @@ class TrackedRegistrationTest {
     }
 
     @Test
-    void whatIsTakenBackWhileItIsPlacedGoesWhenItIsInPlace() {
+    void closingDuringRegistrationTakesEffectAfterIt() {
         List<TrackedRegistration<Registration>> self = new ArrayList<>();
         TrackedRegistration<Registration> tracked =
                 new TrackedRegistration<>(
@@ -94,6 +94,7 @@ class TrackedRegistrationTest {
     }
 
     /** The subscription methods that the test needs. */
+    @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private record Ends(CompletableFuture<Void> stage) {
         String id() {
             return "s";
@@ -110,7 +111,7 @@ class TrackedRegistrationTest {
     }
 
     @Test
-    void whatItsNodeEndsIsNotPlacedAgain() {
+    void aRegistrationEndedByItsNodeIsNotRepeated() {
         List<CompletableFuture<Void>> stages = new ArrayList<>();
         TrackedRegistration<Subscription> tracked =
                 new TrackedRegistration<>(
@@ -138,7 +139,7 @@ class TrackedRegistrationTest {
     }
 
     @Test
-    void whatGoesWithItsConnectionIsNotAskedToClose() {
+    void detachingSendsNoRequest() {
         TrackedRegistration<Registration> tracked = tracked();
         tracked.registerWith(reached(), at -> true);
         tracked.detach();
