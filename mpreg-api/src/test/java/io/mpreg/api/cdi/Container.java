@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Starts Java SE containers with the extension. */
-final class Container {
+public final class Container {
 
     private Container() {}
 
-    static SeContainer of(Class<?>... beans) {
+    public static SeContainer of(Class<?>... beans) {
         return of(Map.of(), beans);
     }
 

@@ -4,10 +4,17 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.Correlation;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
@@ -96,6 +103,42 @@ public class InjectionIT {
                             }
                             assertThat(calls).containsOnlyOnce("work o7");
                         });
+    }
+
+    @Test
+    void beanMethodsPassOnTheCorrelationIdWithEveryAttachment() {
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            client.topics()
+                    .subscribe(
+                            "relay.out",
+                            String.class,
+                            m -> seen.add(m.body() + " " + m.headers().correlationId().orElse("")));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> {
+                                Correlation.run("c1", () -> feedRelays(client));
+                                assertThat(seen)
+                                        .containsExactlyInAnyOrder(
+                                                "subscriber SHARED c1",
+                                                "subscriber BRIDGED c1",
+                                                "subscriber REMOTE c1",
+                                                "consumer SHARED c1",
+                                                "consumer BRIDGED c1",
+                                                "consumer REMOTE c1");
+                            });
+        }
+    }
+
+    /** Releases more messages at once than the consumers' prefetch, so that each gets some. */
+    private static void feedRelays(RemoteMpregClient client) {
+        client.topics().publish("relay.in", 0);
+        client.queues().create(QueueSpec.named("relay"));
+        client.queues().pause("relay");
+        for (int i = 0; i < 12; i++) {
+            client.queues().send("relay", i);
+        }
+        client.queues().resume("relay");
     }
 
     private static @Nullable Object twice(Protocol protocol) throws Exception {

@@ -1,10 +1,12 @@
 package io.mpreg.it.probe;
 
 import io.mpreg.api.Message;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.topic.MpregSubscribe;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -13,6 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 public class AnnotatedBean {
 
     private final Queue<String> calls = new LinkedBlockingQueue<>(1000);
+
+    @Inject MpregClient mpreg;
 
     @MpregFunction("annotated.twice")
     public long twice(long number) {
@@ -27,6 +31,20 @@ public class AnnotatedBean {
     @MpregConsumer(queue = "annotated-work", concurrency = 2)
     public void work(Scenario.Order order) {
         calls.add("work " + order.id());
+    }
+
+    @MpregSubscribe("relay.in")
+    public void relayPublication(int number) {
+        relay("subscriber");
+    }
+
+    @MpregConsumer(queue = "relay", concurrency = 2)
+    public void relayMessage(int number) {
+        relay("consumer");
+    }
+
+    private void relay(String kind) {
+        mpreg.topics().publish("relay.out", kind + " " + mpreg.attachment());
     }
 
     Queue<String> calls() {

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.cache;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
@@ -258,10 +259,16 @@ public final class CacheCalls {
             throws Exception {
         Object result = method.call();
         if (result instanceof CompletionStage<?> stage) {
+            String correlation = Correlation.current().orElse(null);
             CompletionStage<Object> after =
                     stage.thenApply(
                             value -> {
-                                invalidate(invalidation, arguments);
+                                Object before = Correlation.enter(correlation);
+                                try {
+                                    invalidate(invalidation, arguments);
+                                } finally {
+                                    Correlation.leave(before);
+                                }
                                 return value;
                             });
             return result instanceof CompletableFuture ? after.toCompletableFuture() : after;

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
@@ -73,7 +74,21 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
             NodeTracker node) {
         if (annotation.concurrency() == 1) {
             process(delivery, invoker, running);
-        } else if (!node.execute(() -> process(delivery, invoker, running))) {
+            return;
+        }
+        // Reads the id without converting it to text.
+        Object correlation = Correlation.enter(null);
+        Correlation.leave(correlation);
+        Runnable task =
+                () -> {
+                    Object before = Correlation.enter(correlation);
+                    try {
+                        process(delivery, invoker, running);
+                    } finally {
+                        Correlation.leave(before);
+                    }
+                };
+        if (!node.execute(task)) {
             logFailure(delivery.nack("the application has no thread for it"));
         }
     }

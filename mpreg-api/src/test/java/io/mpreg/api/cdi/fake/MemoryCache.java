@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.fake;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
@@ -10,6 +11,8 @@ import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
 import io.mpreg.api.codec.ValueCodec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,6 +22,7 @@ public final class MemoryCache {
 
     public final Map<String, Payload> entries = new TreeMap<>();
     public final Map<String, PutOptions> options = new TreeMap<>();
+    public final List<String> invalidatedUnder = new ArrayList<>();
     private final String region;
 
     /** Number of invalidations so far. */
@@ -109,6 +113,7 @@ public final class MemoryCache {
 
         int invalidate(String key) {
             generation++;
+            invalidatedUnder.add(Correlation.current().orElse("none"));
             return entries.remove(key) == null ? 0 : 1;
         }
 
