@@ -24,6 +24,8 @@ record ValuePath(String source, List<String> steps) {
         Class<?> at = type;
         for (String step : steps) {
             if ((Modifier.isAbstract(at.getModifiers()) && !at.isPrimitive())
+                    || Map.class.isAssignableFrom(at)
+                    || List.class.isAssignableFrom(at)
                     || at == Object.class
                     || at == Optional.class) {
                 return;

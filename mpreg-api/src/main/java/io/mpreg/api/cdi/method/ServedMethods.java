@@ -151,6 +151,12 @@ public final class ServedMethods {
                     "onSlow is COALESCE, which needs a keyHeader; name the header that tells"
                             + " messages apart");
         }
+        if (subscribe.onSlow() != SlowConsumerPolicy.COALESCE && !subscribe.keyHeader().isEmpty()) {
+            problems.add(
+                    MpregSubscribe.class,
+                    method,
+                    "keyHeader has no effect unless onSlow is COALESCE; set that, or remove it");
+        }
         return MethodSignature.ofReceiver(MpregSubscribe.class, Message.class, method, problems)
                 .map(signature -> new SubscriberMethod(bean, signature, subscribe));
     }
