@@ -187,9 +187,7 @@ public final class NodeTracker implements AutoCloseable {
     /** Runs on the thread that publishes or withdraws a node. */
     private void nodeChanged() {
         AttachedNode now = attached.get();
-        if (now != null
-                && now.attachment() == Attachment.SHARED
-                && !now.leadsTo(NodeRegistry.current())) {
+        if (isReplaced(now)) {
             attached.compareAndSet(now, null);
         }
         if (closed) {
@@ -250,9 +248,19 @@ public final class NodeTracker implements AutoCloseable {
         if (now != null || closed || open == null) {
             return now;
         }
-        AttachedNode found = open.find().orElse(null);
-        attached.set(found);
+        AttachedNode found;
+        // nodeChanged misses a replacement that happens before the node is stored here.
+        do {
+            found = open.find().orElse(null);
+            attached.set(found);
+        } while (isReplaced(found));
         return found;
+    }
+
+    private static boolean isReplaced(@Nullable AttachedNode node) {
+        return node != null
+                && node.attachment() == Attachment.SHARED
+                && !node.leadsTo(NodeRegistry.current());
     }
 
     private MpregException noNodeFound(Duration patience) {
