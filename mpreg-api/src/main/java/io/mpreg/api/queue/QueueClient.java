@@ -150,7 +150,7 @@ public interface QueueClient {
                                             pattern,
                                             Optional.of(group),
                                             Payload.class,
-                                            delivery -> {})
+                                            delivery -> delivery.nack(Refusal.release()))
                                     .close();
                             return TopicQueues.name(pattern);
                         })
