@@ -38,8 +38,10 @@ class UlidTest {
 
     @Test
     void smallLettersAndLookAlikesAreRead() {
+        assertThat(Ulid.parse("0OARZ3NDEKTSV4RRFFQ69G5FAV"))
+                .hasToString("00ARZ3NDEKTSV4RRFFQ69G5FAV");
         assertThat(Ulid.parse(TEXT.toLowerCase(Locale.ROOT))).isEqualTo(Ulid.parse(TEXT));
-        assertThat(Ulid.parse("O1ARZ3NDEKTSV4RRFFQ69G5FAV".replace('O', '0')))
+        assertThat(Ulid.parse(TEXT))
                 .isEqualTo(Ulid.parse("0iARZ3NDEKTSV4RRFFQ69G5FAV"))
                 .isEqualTo(Ulid.parse("0LARZ3NDEKTSV4RRFFQ69G5FAV"));
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What an annotation accepts acts: a member that nobody reads fails. */
+/** Product code reads every member of every annotation. */
 class EveryMemberIsReadTest {
 
     private final JavaClasses classes =

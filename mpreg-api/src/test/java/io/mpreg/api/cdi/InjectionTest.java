@@ -18,7 +18,7 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -63,8 +63,12 @@ class InjectionTest {
         try (SeContainer container =
                 Container.of(Map.of(ApplicationSettings.PATIENCE, "1m"), Orders.class)) {
             MpregClient mpreg = injected(container);
-            CompletableFuture<String> name =
-                    CompletableFuture.supplyAsync(() -> mpreg.node().node());
+            FutureTask<String> name = new FutureTask<>(() -> mpreg.node().node());
+            Thread caller = new Thread(name);
+            caller.start();
+            while (caller.isAlive() && caller.getState() != Thread.State.TIMED_WAITING) {
+                caller.join(1);
+            }
             try (MemoryNode node = MemoryNode.published("awaited")) {
                 assertThat(name.get(20, TimeUnit.SECONDS)).isEqualTo(node.info().node());
             }

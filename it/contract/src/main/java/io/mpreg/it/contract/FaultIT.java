@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -115,7 +114,7 @@ public class FaultIT {
         String queue = "cut-mid-frame";
         Random random = new Random(SEED);
         Set<Integer> seen = ConcurrentHashMap.newKeySet();
-        AtomicInteger came = new AtomicInteger();
+
         try (RemoteMpregClient client = behindTheProxy();
                 RemoteMpregClient other = direct()) {
             other.queues().send(queue, QueueMessage.of(-1));
@@ -125,7 +124,6 @@ public class FaultIT {
                             ConsumerSpec.of(queue).prefetch(50),
                             Integer.class,
                             delivery -> {
-                                came.incrementAndGet();
                                 seen.add(delivery.body());
                                 delivery.ack();
                             });
@@ -153,7 +151,7 @@ public class FaultIT {
                                             .isZero());
             assertThat(new TreeSet<>(seen))
                     .isEqualTo(new TreeSet<>(IntStream.range(0, messages).boxed().toList()));
-            assertThat(came.get()).isGreaterThanOrEqualTo(messages);
+
             assertThat(proxy.made()).isGreaterThan(messages / 100);
             other.queues().delete(queue);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
@@ -92,8 +93,8 @@ public class ProtocolIT {
                 Protocol caller = Protocol.connect()) {
             provider.ok("rpc.register", Map.of("function", "wire.upper"));
             provider.ok("hello", Map.of());
-            Thread answering =
-                    new Thread(
+            CompletableFuture<Void> answering =
+                    CompletableFuture.runAsync(
                             () -> {
                                 try {
                                     Map<String, Object> invoke = provider.push();
@@ -101,7 +102,7 @@ public class ProtocolIT {
                                             requireNonNull((List<?>) invoke.get("args"))
                                                     .get(0)
                                                     .toString();
-                                    provider.request(
+                                    provider.ok(
                                             "rpc.return",
                                             Map.of(
                                                     "invocation",
@@ -112,7 +113,7 @@ public class ProtocolIT {
                                     throw new IllegalStateException(e);
                                 }
                             });
-            answering.start();
+
             Map<String, Object> reply =
                     caller.ok(
                             "rpc.call",

@@ -33,6 +33,7 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
     private final BlockingQueue<String> arrivals = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> departures = new LinkedBlockingQueue<>();
     private final String name;
+    public final List<String> stopped = new ArrayList<>();
 
     public MemoryNode(String name) {
         this.name = name;
@@ -86,6 +87,11 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
             registered.remove(what);
         }
         departures.add(what);
+    }
+
+    @Override
+    public void left(String application) {
+        stopped.add(application + " with registrations " + registered());
     }
 
     @Override

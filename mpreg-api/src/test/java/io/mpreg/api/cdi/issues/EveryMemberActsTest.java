@@ -1,0 +1,220 @@
+package io.mpreg.api.cdi.issues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregRpcException;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cache.Region;
+import io.mpreg.api.cdi.MpregExtension;
+import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.api.rpc.MpregService;
+import io.mpreg.api.rpc.MpregServices;
+import io.mpreg.api.spi.MpregNode;
+import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.se.SeContainerInitializer;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Changing any member of any annotation changes the calls that reach the node. A member that is
+ * only validated fails here.
+ */
+class EveryMemberActsTest {
+
+    /** Values for members that do not accept an arbitrary name. */
+    private static final Map<String, Object> VALUES =
+            Map.of(
+                    "version",
+                    "2",
+                    "cacheFor",
+                    "5s",
+                    "ttl",
+                    "5s",
+                    "timeout",
+                    "5s",
+                    "onSlow",
+                    SlowConsumerPolicy.DROP_NEWEST);
+
+    /** The settings that a member requires in order to be valid. */
+    private static final Map<String, Map<String, Object>> REQUIRES =
+            Map.of(
+                    "cacheTags",
+                    Map.of("cacheFor", "5s"),
+                    "publishTo",
+                    Map.of("topics", new String[] {"in"}),
+                    "keyHeader",
+                    Map.of("onSlow", SlowConsumerPolicy.COALESCE, "keyHeader", "base"));
+
+    public interface Api {
+        String run(String text);
+    }
+
+    @Dependent
+    public static class Subject {
+        public String run(String text) {
+            return null;
+        }
+
+        public void observe(@Observes String text) {}
+    }
+
+    /** Puts an annotation on the subject. */
+    public static class Annotator implements Extension {
+        private Annotation annotation;
+
+        void annotate(@Observes ProcessAnnotatedType<Subject> type) {
+            for (var method : type.configureAnnotatedType().methods()) {
+                String name = method.getAnnotated().getJavaMember().getName();
+                if (annotation instanceof OnTopic) {
+                    if (name.equals("observe")) {
+                        method.params().get(0).add(annotation);
+                    }
+                } else if (name.equals("run")) {
+                    method.add(annotation);
+                }
+            }
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> everyMemberChangesTheCallsOfTheNode() {
+        List<Method> members =
+                new ClassFileImporter()
+                                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                                .importPackages("io.mpreg.api")
+                                .stream()
+                                .filter(JavaClass::isAnnotation)
+                                .flatMap(type -> Stream.of(type.reflect().getDeclaredMethods()))
+                                .toList();
+        assertThat(members).hasSizeGreaterThan(30);
+        return members.stream()
+                .map(
+                        member ->
+                                DynamicTest.dynamicTest(
+                                        member.toString(), () -> assertActs(member)));
+    }
+
+    private static void assertActs(Method member) throws Exception {
+        Class<?> type = member.getDeclaringClass();
+        Map<String, Object> base = REQUIRES.getOrDefault(member.getName(), Map.of());
+        Map<String, Object> changed = new HashMap<>(base);
+        changed.put(
+                member.getName(), VALUES.getOrDefault(member.getName(), value(member, "other")));
+        List<Object> before = calls(annotation(type, base));
+        assertThat(calls(annotation(type, base))).as("an unchanged run").isEqualTo(before);
+        assertThat(calls(annotation(type, changed))).isNotEqualTo(before);
+    }
+
+    private static Object value(Method member, String text) {
+        if (member.getDefaultValue() instanceof Boolean flag) {
+            return !flag;
+        }
+        if (member.getDefaultValue() instanceof Integer number) {
+            return number + 1;
+        }
+        return member.getReturnType().isArray() ? new String[] {text} : text;
+    }
+
+    private static Annotation annotation(Class<?> type, Map<String, Object> values) {
+        return (Annotation)
+                proxy(
+                        type,
+                        (self, member, arguments) ->
+                                switch (member.getName()) {
+                                    case "annotationType" -> type;
+                                    case "hashCode" -> System.identityHashCode(self);
+                                    case "equals" -> self == arguments[0];
+                                    case "toString" -> "@" + type.getName();
+                                    default ->
+                                            values.getOrDefault(
+                                                    member.getName(),
+                                                    member.getDefaultValue() == null
+                                                            ? value(member, "base")
+                                                            : member.getDefaultValue());
+                                });
+    }
+
+    /** Runs an application with the annotation; returns its calls and the cached keys. */
+    private static List<Object> calls(Annotation annotation) throws Exception {
+        List<Object> calls = new CopyOnWriteArrayList<>();
+        MemoryNode node = new MemoryNode("n");
+        MpregNode recorded = (MpregNode) recording(MpregNode.class, node, calls);
+        Annotator annotator = new Annotator();
+        annotator.annotation = annotation;
+        NodeRegistry.publish(recorded);
+        try (SeContainer container =
+                SeContainerInitializer.newInstance()
+                        .disableDiscovery()
+                        .addExtensions(new MpregExtension(), annotator)
+                        .addBeanClasses(Subject.class)
+                        .initialize()) {
+            if (annotation instanceof MpregService service) {
+                Api api =
+                        MpregServices.proxy(
+                                container.select(MpregClient.class).get(), Api.class, service);
+                assertThatThrownBy(() -> api.run("x")).isInstanceOf(MpregRpcException.class);
+            } else if (annotation instanceof Region) {
+                container.select(CacheClient.class, annotation).get().contains("x");
+            } else if (annotation instanceof MpregCached || annotation instanceof MpregInvalidate) {
+                container.select(Subject.class).get().run("x");
+            } else {
+                node.awaitRegistration();
+            }
+            node.caches.values().forEach(cache -> calls.addAll(cache.entries.keySet()));
+            return List.copyOf(calls);
+        } finally {
+            NodeRegistry.withdraw(recorded);
+        }
+    }
+
+    /** Wraps a node or client so that it records the names and option records passed to it. */
+    private static Object recording(Class<?> type, Object target, List<Object> calls) {
+        return proxy(
+                type,
+                (self, method, arguments) -> {
+                    if (arguments != null && type != MpregNode.class) {
+                        calls.add(method.getName());
+                        Stream.of(arguments)
+                                .filter(a -> a instanceof String || a instanceof Record)
+                                .forEach(calls::add);
+                    }
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        Class<?> returned = method.getReturnType();
+                        return returned.getName().endsWith("Client")
+                                ? recording(returned, result, calls)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+
+    private static Object proxy(Class<?> type, InvocationHandler handler) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
+    }
+}
