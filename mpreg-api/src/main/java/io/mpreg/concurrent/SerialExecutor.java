@@ -55,12 +55,20 @@ public final class SerialExecutor<T extends Runnable> {
          * Takes a task for which the executor has no thread, on the thread that found that out. By
          * default runs it there.
          */
-        default void refused(T task, Throwable why) {
+        default void refused(T task, Throwable cause) {
             run(task);
         }
 
         /** Called after the last of the tasks that wait, and before the thread is given back. */
         default void paused() {}
+
+        /**
+         * Returns whether a thread that has finished its turn runs the next turn too if the
+         * executor refuses it. Otherwise the waiting tasks go to {@link #refused}.
+         */
+        default boolean keepsThreadWhenRefused() {
+            return false;
+        }
     }
 
     /**
@@ -85,7 +93,7 @@ public final class SerialExecutor<T extends Runnable> {
             return false;
         }
         if (isFirst(task)) {
-            hand(new Work());
+            submit(new Work(), false);
         }
         return true;
     }
@@ -121,12 +129,16 @@ public final class SerialExecutor<T extends Runnable> {
         closed = true;
     }
 
-    private boolean hand(Runnable work) {
+    private boolean submit(Runnable work, boolean runHereIfRefused) {
         try {
             executor.execute(work);
             return true;
         } catch (RuntimeException | OutOfMemoryError e) {
             // Servers refuse in different ways; the error says that there can be no more threads.
+            if (runHereIfRefused) {
+                work.run();
+                return true;
+            }
             while (runSome(tasksPerTurn, e)) {
                 // All of them go now.
             }
@@ -135,8 +147,8 @@ public final class SerialExecutor<T extends Runnable> {
     }
 
     /* Returns whether tasks are left. */
-    private boolean runSome(int most, @Nullable Throwable refusal) {
-        for (int left = most; left > 0; ) {
+    private boolean runSome(int limit, @Nullable Throwable refusal) {
+        for (int left = limit; left > 0; ) {
             int together = Math.min(left, COUNTED_TOGETHER);
             int done = 0;
             T task;
@@ -188,7 +200,7 @@ public final class SerialExecutor<T extends Runnable> {
 
         @Override
         public boolean resume(Runnable rest) {
-            return hand(rest);
+            return submit(rest, handler.keepsThreadWhenRefused());
         }
     }
 }

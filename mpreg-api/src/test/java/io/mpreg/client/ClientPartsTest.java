@@ -9,9 +9,10 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.client.cache.SharedLoads;
 import io.mpreg.client.connection.Backoff;
-import io.mpreg.client.connection.Mailbox;
+import io.mpreg.client.connection.Callback;
 import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.request.ClientFailures;
+import io.mpreg.concurrent.SerialExecutor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,13 +31,13 @@ class ClientPartsTest {
     private final List<Integer> done = new ArrayList<>();
 
     @Test
-    void aMailboxKeepsTheOrderAndItsBound() {
-        Mailbox mailbox = new Mailbox(tasks::add, 100);
+    void callbacksKeepTheirOrderAndCapacity() {
+        SerialExecutor<Callback> callbacks = Callback.serialExecutor(tasks::add, 100);
         for (int i = 0; i < 100; i++) {
             int number = i;
-            assertThat(mailbox.offer(() -> done.add(number))).isTrue();
+            assertThat(callbacks.offer(() -> done.add(number))).isTrue();
         }
-        assertThat(mailbox.offer(() -> done.add(-1))).isFalse();
+        assertThat(callbacks.offer(() -> done.add(-1))).isFalse();
         assertThat(tasks).hasSize(1);
         tasks.remove().run();
         assertThat(done).as("one turn leaves the thread to others").hasSizeLessThan(100);
@@ -47,25 +48,57 @@ class ClientPartsTest {
     }
 
     @Test
-    void aClosedMailboxTakesAndRunsNothing() {
-        Mailbox mailbox = new Mailbox(tasks::add, 10);
-        mailbox.offer(() -> done.add(1));
-        mailbox.close();
+    void noCallbackRunsAfterClose() {
+        SerialExecutor<Callback> callbacks = Callback.serialExecutor(tasks::add, 10);
+        callbacks.offer(() -> done.add(1));
+        callbacks.close();
         tasks.remove().run();
-        assertThat(mailbox.offer(() -> done.add(2))).isFalse();
+        assertThat(callbacks.offer(() -> done.add(2))).isFalse();
         assertThat(done).isEmpty();
     }
 
     @Test
-    void aMailboxWithoutThreadsRefuses() {
-        Mailbox mailbox =
-                new Mailbox(
+    void callbacksWithoutAThreadAreRefused() {
+        SerialExecutor<Callback> callbacks =
+                Callback.serialExecutor(
                         task -> {
                             throw new RejectedExecutionException();
                         },
                         10);
-        assertThat(mailbox.offer(() -> done.add(1))).isFalse();
-        assertThat(mailbox.offer(() -> done.add(2))).isFalse();
+        callbacks.offer(recording(1));
+        callbacks.offer(recording(2));
+        assertThat(done).containsExactly(-1, -2);
+    }
+
+    @Test
+    void callbacksKeepTheirThreadIfNoOtherIsFree() {
+        SerialExecutor<Callback> callbacks =
+                Callback.serialExecutor(
+                        task -> {
+                            if (!done.isEmpty()) {
+                                throw new RejectedExecutionException();
+                            }
+                            tasks.add(task);
+                        },
+                        200);
+        IntStream.range(0, 200).forEach(i -> callbacks.offer(recording(i)));
+        tasks.remove().run();
+        assertThat(done).isEqualTo(IntStream.range(0, 200).boxed().toList());
+    }
+
+    /* Records its number when it runs, and the negative number when it is refused. */
+    private Callback recording(int number) {
+        return new Callback() {
+            @Override
+            public void run() {
+                done.add(number);
+            }
+
+            @Override
+            public void refused() {
+                done.add(-number);
+            }
+        };
     }
 
     @Test
@@ -88,15 +121,14 @@ class ClientPartsTest {
     }
 
     @Test
-    void whoMissesAtTheSameTimeLoadsOnce() {
-        SharedLoads flights = new SharedLoads();
+    void aLoadMayNestAndAFailedLoadIsForgotten() {
+        SharedLoads loads = new SharedLoads();
         Payload outer =
-                flights.join(
-                        "r", "k", "", () -> flights.join("r", "k", "", () -> Payload.json("1")));
+                loads.join("r", "k", "", () -> loads.join("r", "k", "", () -> Payload.json("1")));
         assertThat(outer.text()).as("a loader may ask for its own key").isEqualTo("1");
         assertThatThrownBy(
                         () ->
-                                flights.join(
+                                loads.join(
                                         "r",
                                         "k",
                                         "",
@@ -107,7 +139,7 @@ class ClientPartsTest {
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.EXECUTION_FAILED))
                 .hasCauseInstanceOf(java.io.IOException.class);
-        assertThat(flights.join("r", "k", "", () -> Payload.json("2")).text()).isEqualTo("2");
+        assertThat(loads.join("r", "k", "", () -> Payload.json("2")).text()).isEqualTo("2");
     }
 
     @Test

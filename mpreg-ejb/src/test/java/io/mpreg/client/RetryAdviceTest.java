@@ -12,11 +12,8 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.client.connection.ClientSettings;
-import io.mpreg.client.connection.PendingRequests;
-import io.mpreg.client.connection.Reply;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
-import io.mpreg.client.request.Request;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.wire.json.Json;
 import java.time.Duration;
@@ -265,20 +262,5 @@ class RetryAdviceTest {
                             assertThat(e.code()).isEqualTo(ErrorCode.LIMIT_REACHED);
                             assertThat(e.getStackTrace()).isNotEmpty();
                         });
-    }
-
-    @Test
-    void theLimitsOfTheClientItselfComeWithAdviceToo() {
-        PendingRequests pending = new PendingRequests(1, new Threads());
-        pending.add(Request.op("ping"), Duration.ofSeconds(30), new Reply.Raw(() -> {}));
-        assertThatThrownBy(
-                        () ->
-                                pending.add(
-                                        Request.op("ping"),
-                                        Duration.ofSeconds(30),
-                                        new Reply.Raw(() -> {})))
-                .isInstanceOfSatisfying(
-                        MpregLimitException.class,
-                        e -> assertThat(e.details()).containsKey("retryAfterMs"));
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class PendingRequests {
+final class PendingRequests {
 
     private static final AtomicIntegerFieldUpdater<Entry> CLAIMED =
             AtomicIntegerFieldUpdater.newUpdater(Entry.class, "claimed");
@@ -70,14 +70,9 @@ public final class PendingRequests {
     /** The time of the last sweep; confined to the sweep. */
     private long lastSweep;
 
-    public PendingRequests(int limit, ClientThreads threads) {
+    PendingRequests(int limit, ClientThreads threads) {
         this.limit = limit;
         this.threads = threads;
-    }
-
-    /** A request that nobody sends yet. */
-    public Entry add(Request request, Duration timeout, Reply reply) {
-        return add(request, timeout, reply, null);
     }
 
     /**

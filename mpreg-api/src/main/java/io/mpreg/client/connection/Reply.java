@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Notified once, by any thread.
  */
-public interface Reply {
+interface Reply {
 
     /**
      * Receives the reply: JSON fields, a decoded binary value, or a failure.
@@ -50,7 +50,7 @@ public interface Reply {
          *
          * @param blocks called before a thread waits
          */
-        public Raw(Runnable blocks) {
+        Raw(Runnable blocks) {
             this.blocks = blocks;
         }
 

@@ -1,6 +1,7 @@
 package io.mpreg.client.connection;
 
 import io.mpreg.client.ConnectionState;
+import io.mpreg.concurrent.SerialExecutor;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -19,10 +20,10 @@ final class StateObservers {
     private static final int CAPACITY = 10_000;
 
     private final List<Consumer<ConnectionState>> observers = new CopyOnWriteArrayList<>();
-    private final Mailbox notifications;
+    private final SerialExecutor<Callback> notifications;
 
     StateObservers(Executor callbacks) {
-        this.notifications = new Mailbox(callbacks, CAPACITY);
+        this.notifications = Callback.serialExecutor(callbacks, CAPACITY);
     }
 
     void observe(Consumer<ConnectionState> observer) {

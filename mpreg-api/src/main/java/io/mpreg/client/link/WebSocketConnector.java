@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.concurrent.Futures;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
@@ -91,7 +91,7 @@ public final class WebSocketConnector implements Connector {
     }
 
     private MpregException refusal(URI url, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Futures.unwrap(failure);
         return cause instanceof WebSocketHandshakeException refused
                 ? ConnectFailures.status(
                         url, refused.getResponse().statusCode(), credentials.isPresent())

@@ -7,12 +7,13 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.client.connection.Callback;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.Deregistration;
-import io.mpreg.client.connection.Mailbox;
 import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
+import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.bin.QueueForm;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +45,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     private final Connection connection;
     private final BiConsumer<String, RemoteConsumer<?>> ended;
     private final AckBatcher acks;
-    private final Mailbox callbacks;
+    private final SerialExecutor<Callback> callbacks;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
@@ -60,7 +61,8 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         this.connection = connection;
         this.ended = ended;
         this.acks = new AckBatcher(connection);
-        this.callbacks = new Mailbox(connection.threads().callbacks(), CAPACITY, acks::pause);
+        this.callbacks =
+                Callback.serialExecutor(connection.threads().callbacks(), CAPACITY, acks::pause);
     }
 
     Request request() {
@@ -133,8 +135,20 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
 
     void delivery(QueueForm.Pushed push) {
         RemoteDelivery<T> delivery = new RemoteDelivery<>(push, connection, acks);
-        if (!callbacks.offer(() -> deliver(delivery))) {
-            settled(delivery.nack(Refusal.release()));
+        Callback callback =
+                new Callback() {
+                    @Override
+                    public void run() {
+                        deliver(delivery);
+                    }
+
+                    @Override
+                    public void refused() {
+                        settled(delivery.nack(Refusal.release()));
+                    }
+                };
+        if (!callbacks.offer(callback)) {
+            callback.refused();
         }
     }
 
@@ -152,7 +166,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
             delivery.convert(listener);
         } catch (RuntimeException e) {
             // A redelivery would fail in the same way.
-            refused(e);
+            logRejection(e);
             ErrorCode code =
                     e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
             String error = code.id() + ": " + reason(e);
@@ -166,14 +180,14 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
             }
             listener.listener().onDelivery(delivery);
         } catch (Exception e) {
-            refused(e);
+            logRejection(e);
             settled(delivery.nack(reason(e)));
         } finally {
             Correlation.leave(before);
         }
     }
 
-    private void refused(Exception e) {
+    private void logRejection(Throwable e) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "consumer '" + id + "' of queue '" + spec.queue() + "' refuses a message",

@@ -3,11 +3,11 @@ package io.mpreg.client.request;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Fields;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
@@ -69,11 +69,7 @@ public final class ClientFailures {
 
     /** Unwraps the failure of a stage. An unknown exception becomes an internal error. */
     public static MpregException unwrapped(Throwable failure) {
-        Throwable cause = failure;
-        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Futures.unwrap(failure);
         return cause instanceof MpregException known
                 ? known
                 : MpregException.of(

@@ -11,6 +11,7 @@ import io.mpreg.client.connection.Deregistration;
 import io.mpreg.client.connection.InlineEligibility;
 import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Fields;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -153,11 +154,8 @@ final class RemoteProvider implements Registration, Restorable {
 
     private void failed(RemoteInvocation invocation, Throwable failure) {
         LOG.log(System.Logger.Level.DEBUG, "function " + spec.name() + " failed", failure);
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
-        invocation.fail(cause);
+        // An ExecutionException that the function throws is its own failure, not a wrapper.
+        invocation.fail(failure instanceof CompletionException ? Futures.unwrap(failure) : failure);
     }
 
     private void ended(RemoteInvocation invocation) {

@@ -8,12 +8,13 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.connection.Callback;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.Deregistration;
 import io.mpreg.client.connection.InlineEligibility;
-import io.mpreg.client.connection.Mailbox;
 import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
+import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import java.util.List;
@@ -48,7 +49,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private final Connection connection;
     private final RemoteTopics topics;
     private final int window;
-    private volatile Mailbox callbacks;
+    private volatile SerialExecutor<Callback> callbacks;
     private final AtomicBoolean open = new AtomicBoolean(true);
 
     /** True if a replacement uses the same serial executor. */
@@ -93,7 +94,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         this.granted = new AtomicInteger(spec.credit().orElse(window));
         this.credit = new CreditWindow(window);
         InlineEligibility eligibility = new InlineEligibility();
-        this.callbacks = new Mailbox(action -> connection.run(action, eligibility), CAPACITY);
+        this.callbacks =
+                Callback.serialExecutor(action -> connection.run(action, eligibility), CAPACITY);
     }
 
     CompletionStage<?> begin() {
@@ -169,15 +171,36 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             waiting.addAndGet(count);
             List<Message<Payload>> taken =
                     count == pushed.size() ? pushed : pushed.subList(0, count);
-            if (!callbacks.offer(() -> deliver(taken))) {
-                waiting.addAndGet(-count);
-                count = 0;
+            Callback callback =
+                    new Callback() {
+                        @Override
+                        public void run() {
+                            deliver(taken);
+                        }
+
+                        @Override
+                        public void refused() {
+                            waiting.addAndGet(-taken.size());
+                            drop(taken);
+                        }
+                    };
+            if (!callbacks.offer(callback)) {
+                callback.refused();
             }
         }
-        if (count < pushed.size() && open.get() && dropped.getAndAdd(pushed.size() - count) == 0) {
+        if (count < pushed.size()) {
+            drop(pushed.subList(count, pushed.size()));
+        }
+    }
+
+    private void drop(List<Message<Payload>> messages) {
+        if (!open.get()) {
+            return;
+        }
+        if (dropped.getAndAdd(messages.size()) == 0) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} drops messages: more than {1} wait for its listener",
+                    "{0} drops messages: more than {1} wait for its listener, or no thread is free",
                     name(),
                     CAPACITY);
         }
@@ -299,7 +322,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         }
         next.drainingPredecessor = this;
         topics.forget(this);
-        Runnable over =
+        Callback over =
                 () -> {
                     next.drainingPredecessor = null;
                     drained();

@@ -12,7 +12,6 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.MessageBatch;
 import io.mpreg.client.connection.RegistrationIds;
-import io.mpreg.client.connection.Reply;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
@@ -57,11 +56,7 @@ public final class RemoteTopics implements TopicClient {
         return Request.publish(publication.payload(codec.encode(publication.payload())));
     }
 
-    static PublishReceipt receipt(Object reply) {
-        if (reply instanceof PublishReceipt receipt) {
-            return receipt;
-        }
-        Fields fields = Reply.fields(reply);
+    private static PublishReceipt receipt(Fields fields) {
         PublishReceipt compact = BinaryReplies.value(fields, PublishReceipt.class);
         return compact != null
                 ? compact

@@ -1,9 +1,11 @@
 package io.mpreg.client.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.client.request.Request;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,5 +91,21 @@ class PendingRequestsTest {
         }
         pending.countTaken(100);
         assertThat(pending.size()).isZero();
+    }
+
+    @Test
+    void theLimitsOfTheClientItselfComeWithAdviceToo() {
+        PendingRequests limited = new PendingRequests(1, new ManualThreads());
+        limited.add(Request.op("ping"), Duration.ofSeconds(30), new Reply.Raw(() -> {}), null);
+        assertThatThrownBy(
+                        () ->
+                                limited.add(
+                                        Request.op("ping"),
+                                        Duration.ofSeconds(30),
+                                        new Reply.Raw(() -> {}),
+                                        null))
+                .isInstanceOfSatisfying(
+                        MpregLimitException.class,
+                        e -> assertThat(e.details()).containsKey("retryAfterMs"));
     }
 }
