@@ -101,8 +101,9 @@ public final class Connection implements AutoCloseable {
         return epoch;
     }
 
-    int open() {
-        return pending.size();
+    /** Returns the default request timeout. */
+    public Duration timeout() {
+        return settings.timeout();
     }
 
     public void observe(Consumer<ConnectionState> observer) {

@@ -1,5 +1,6 @@
 package io.mpreg.client.queue;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
@@ -55,7 +56,7 @@ final class AckBatcher {
      * @param link the epoch of the link on which it arrived
      */
     CompletionStage<Boolean> add(String delivery, long link) {
-        CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+        Outcome outcome = new Outcome();
         Batch full = null;
         Batch former = null;
         boolean first;
@@ -119,12 +120,23 @@ final class AckBatcher {
                 .whenComplete(batch::settle);
     }
 
+    /** The future of one acknowledgement, with the correlation id for its continuations. */
+    private static final class Outcome extends CompletableFuture<Boolean> {
+        private final @Nullable Object correlation;
+
+        Outcome() {
+            // Unlike current(), this does not convert the id to text.
+            correlation = Correlation.enter(null);
+            Correlation.leave(correlation);
+        }
+    }
+
     /** The acknowledgements of one request. */
     private static final class Batch {
 
         private final long link;
         private final List<String> deliveries = new ArrayList<>();
-        private final List<CompletableFuture<Boolean>> outcomes = new ArrayList<>();
+        private final List<Outcome> outcomes = new ArrayList<>();
 
         Batch(long link) {
             this.link = link;
@@ -132,12 +144,15 @@ final class AckBatcher {
 
         void settle(@Nullable BitSet failed, @Nullable Throwable failure) {
             for (int i = 0; i < outcomes.size(); i++) {
+                Outcome outcome = outcomes.get(i);
+                Object before = Correlation.enter(outcome.correlation);
                 if (failure != null) {
-                    outcomes.get(i).completeExceptionally(ClientFailures.unwrapped(failure));
+                    outcome.completeExceptionally(ClientFailures.unwrapped(failure));
                 } else {
                     // Null means that the reply came in an unexpected form.
-                    outcomes.get(i).complete(failed != null && !failed.get(i));
+                    outcome.complete(failed != null && !failed.get(i));
                 }
+                Correlation.leave(before);
             }
         }
     }

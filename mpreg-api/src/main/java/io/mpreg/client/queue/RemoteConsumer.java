@@ -179,7 +179,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
                 settled(delivery.ack());
             }
             listener.listener().onDelivery(delivery);
-        } catch (Exception e) {
+        } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             logRejection(e);
             settled(delivery.nack(reason(e)));
         } finally {

@@ -1,5 +1,7 @@
 package io.mpreg.client.queue;
 
+import static java.util.function.Function.identity;
+
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
@@ -141,11 +143,12 @@ final class RemoteDelivery<T> implements Delivery<T> {
             return CompletableFuture.completedFuture(false);
         }
         return connection
-                .request(
+                .ask(
                         Request.op("queue.extend")
                                 .with("delivery", id())
                                 .with("ms", Millis.of(time))
-                                .onLink(epoch))
-                .thenApplyAsync(reply -> true, connection.threads().callbacks());
+                                .onLink(epoch),
+                        identity())
+                .thenApply(reply -> true);
     }
 }

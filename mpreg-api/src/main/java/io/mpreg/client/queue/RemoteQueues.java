@@ -1,5 +1,7 @@
 package io.mpreg.client.queue;
 
+import static java.util.function.Function.identity;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
@@ -211,8 +213,8 @@ public final class RemoteQueues implements QueueClient {
     public CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
         return connection
-                .request(via(topic, message, strategy))
-                .thenApplyAsync(reply -> routed(reply, strategy), connection.threads().callbacks());
+                .ask(via(topic, message, strategy), identity())
+                .thenApply(reply -> routed(reply, strategy));
     }
 
     private Request via(String topic, QueueMessage message, SendStrategy strategy) {
@@ -354,17 +356,18 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public int redrive(String queue, RedriveSpec spec) {
-        return ClientFailures.await(redriving(queue, spec)).integer("redriven");
+        return ClientFailures.await(connection.request(redriving(queue, spec), timeout(spec)))
+                .integer("redriven");
     }
 
     @Override
     public CompletionStage<Integer> redriveAsync(String queue, RedriveSpec spec) {
-        return redriving(queue, spec)
-                .thenApplyAsync(
-                        reply -> reply.integer("redriven"), connection.threads().callbacks());
+        return connection
+                .ask(redriving(queue, spec), timeout(spec), identity())
+                .thenApply(reply -> reply.integer("redriven"));
     }
 
-    private CompletionStage<Fields> redriving(String queue, RedriveSpec spec) {
+    private static Request redriving(String queue, RedriveSpec spec) {
         Request request =
                 on("queue.dlq.redrive", queue)
                         .unlessEmpty(
@@ -378,12 +381,13 @@ public final class RemoteQueues implements QueueClient {
             filter.put("headers", spec.headers());
         }
         request.unlessEmpty("filter", filter);
-        if (spec.ratePerSecond().isEmpty()) {
-            return connection.request(request);
-        }
-        // Only the node knows how long a redrive takes at this rate.
-        return connection.request(
-                request.with("ratePerSecond", spec.ratePerSecond().getAsDouble()), SLOW);
+        spec.ratePerSecond().ifPresent(rate -> request.with("ratePerSecond", rate));
+        return request;
+    }
+
+    /* Only the node knows how long a redrive takes at a limited rate. */
+    private Duration timeout(RedriveSpec spec) {
+        return spec.ratePerSecond().isPresent() ? SLOW : connection.timeout();
     }
 
     @Override

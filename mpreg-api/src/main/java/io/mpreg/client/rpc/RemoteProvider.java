@@ -124,7 +124,7 @@ final class RemoteProvider implements Registration, Restorable {
         Object before = invocation.enter();
         try {
             value = handler.invoke(invocation);
-        } catch (Exception | LinkageError | StackOverflowError e) {
+        } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             ended(invocation);
             failed(invocation, e);
             return;

@@ -104,14 +104,18 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public String submit(RpcRequest request) {
-        return ClientFailures.await(submitAsync(request));
+        return ask(submission(request)).text("requestId");
     }
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
         return connection
-                .request(Request.op("rpc.submit").all(requests.of(Request.correlated(request))))
+                .ask(submission(request), Function.identity())
                 .thenApply(reply -> reply.text("requestId"));
+    }
+
+    private Request submission(RpcRequest request) {
+        return Request.op("rpc.submit").all(requests.of(Request.correlated(request)));
     }
 
     @Override

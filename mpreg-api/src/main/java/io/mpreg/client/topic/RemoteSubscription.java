@@ -197,6 +197,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         if (!open.get()) {
             return;
         }
+        // Without their credit the node would stop sending for good.
+        replenish(messages.size(), messages.stream().mapToLong(m -> m.payload().size()).sum());
         if (dropped.getAndAdd(messages.size()) == 0) {
             LOG.log(
                     System.Logger.Level.WARNING,
