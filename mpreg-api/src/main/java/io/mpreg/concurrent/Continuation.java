@@ -1,15 +1,15 @@
 package io.mpreg.concurrent;
 
 /**
- * The rest of a {@link CooperativeTask}, as its executor gets it. If the executor runs it at once
- * on the calling thread, it only says so, and the caller goes on in its loop.
+ * The rest of a {@link CooperativeTask}, as submitted to its executor. If the executor runs it at
+ * once on the calling thread, it only sets a flag, and the caller continues its loop.
  */
 final class Continuation implements Runnable {
 
     private final CooperativeTask task;
     private final Thread from = Thread.currentThread();
 
-    // Of the thread that hands it over.
+    // Confined to the submitting thread.
     private boolean handedOver;
     private boolean dueHere;
 
@@ -26,7 +26,9 @@ final class Continuation implements Runnable {
         }
     }
 
-    /** Whether the executor ran this while it was handed over, so that the caller has to go on. */
+    /**
+     * Returns whether the executor ran this during submission, so that the caller has to continue.
+     */
     boolean isDueHere() {
         handedOver = true;
         return dueHere;

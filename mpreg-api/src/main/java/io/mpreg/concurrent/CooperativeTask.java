@@ -8,7 +8,7 @@ package io.mpreg.concurrent;
  * loop and do not nest.
  *
  * <p><b>Threads.</b> Steps run one after the other, each on any thread of the executor, and see
- * what earlier ones wrote. Whoever starts the work makes sure that it is not started twice.
+ * what earlier ones wrote. The caller must not start the work twice.
  */
 public interface CooperativeTask extends Runnable {
 
@@ -20,10 +20,9 @@ public interface CooperativeTask extends Runnable {
     boolean step();
 
     /**
-     * Hands the rest of the work to the executor. Called after each step that leaves some.
+     * Submits the rest of the work to the executor. Called after each step but the last.
      *
-     * @return false if the executor refuses it; the work ends here, and this method has seen to
-     *     what is left
+     * @return false if the executor refuses; this method must then dispose of the remaining work
      */
     boolean resume(Runnable rest);
 

@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the effects of an action, such as frames to flush or threads to wake, and sees to them
- * once the action is over. Actions may nest: the outermost one of a thread collects for all of
+ * Collects the effects of an action, such as frames to flush or threads to wake, and carries them
+ * out once the action is over. Actions may nest: the outermost one of a thread collects for all of
  * them.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; each has a collection of its own.
@@ -20,9 +20,11 @@ public final class Gatherer<C> {
     private final Consumer<C> finished;
 
     /**
-     * @param opened makes the collection of an outermost action
-     * @param finished sees to what an outermost action has collected, even if the action failed;
-     *     the thread collects nothing at this time
+     * Creates a gatherer.
+     *
+     * @param opened creates the collection of an outermost action
+     * @param finished carries out the collected effects, even if the action failed; the thread
+     *     collects nothing meanwhile
      */
     public Gatherer(Supplier<C> opened, Consumer<C> finished) {
         this.opened = opened;
@@ -45,7 +47,7 @@ public final class Gatherer<C> {
         }
     }
 
-    /** The collection of the calling thread; null if it runs no such action. */
+    /** Returns the collection of the calling thread; null if it runs no such action. */
     public @Nullable C current() {
         return current.get();
     }

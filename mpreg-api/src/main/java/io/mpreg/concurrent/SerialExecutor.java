@@ -8,13 +8,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks one after the other, in the order in which they came, on the threads of an executor.
- * It occupies one thread at most, and gives it back after a number of tasks.
+ * Runs tasks one at a time, in order, on the threads of an executor. It occupies at most one
+ * thread, and gives it back after a turn: a fixed number of tasks.
  *
- * <p><b>Failure.</b> When the executor refuses a thread, all tasks that wait go to {@link
- * Handler#refused}: none stays behind. What a task throws is logged, and the next one runs.
+ * <p><b>Failure.</b> When the executor refuses a thread, all waiting tasks go to {@link
+ * Handler#refused}. A task's exception is logged, and the next task runs.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; a task sees what earlier ones wrote.
+ * <p><b>Threads.</b> Safe for use by any number of threads. A task sees the writes of earlier
+ * tasks.
  *
  * @param <T> the tasks
  */
@@ -22,7 +23,7 @@ public final class SerialExecutor<T extends Runnable> {
 
     private static final Logger LOG = System.getLogger(SerialExecutor.class.getName());
 
-    /** Tasks whose end is counted in one step, since all callers write to the counter. */
+    /** Finished tasks are counted in batches of this size, because the counter is contended. */
     private static final int COUNTED_TOGETHER = 64;
 
     private final Executor executor;
@@ -32,8 +33,8 @@ public final class SerialExecutor<T extends Runnable> {
     private final ConcurrentLinkedQueue<T> tasks = new ConcurrentLinkedQueue<>();
 
     /**
-     * Tasks that wait or run; whoever raises it from 0 starts the work. A task is added before it
-     * is counted, so this may be below 0 for a moment.
+     * Waiting and running tasks. The thread that raises it from 0 starts the work. A task is added
+     * before it is counted, so the value may be negative for a moment.
      */
     private final AtomicInteger size = new AtomicInteger();
 
@@ -52,8 +53,8 @@ public final class SerialExecutor<T extends Runnable> {
         }
 
         /**
-         * Takes a task for which the executor has no thread, on the thread that found that out. By
-         * default runs it there.
+         * Handles a task for which the executor has no thread. By default runs it on the calling
+         * thread.
          */
         default void refused(T task, Throwable cause) {
             run(task);
@@ -72,8 +73,10 @@ public final class SerialExecutor<T extends Runnable> {
     }
 
     /**
-     * @param tasksPerTurn tasks after which other users of the executor get the thread
-     * @param capacity tasks that may wait; those that were run lately may still count
+     * Creates a serial executor.
+     *
+     * @param tasksPerTurn the number of tasks after which the thread is given back
+     * @param capacity the limit of waiting tasks; recently finished tasks may still count
      */
     public SerialExecutor(
             Executor executor, int tasksPerTurn, int capacity, Handler<? super T> handler) {
@@ -84,9 +87,9 @@ public final class SerialExecutor<T extends Runnable> {
     }
 
     /**
-     * Runs a task on the executor, after those that came earlier.
+     * Runs a task on the executor, after all earlier tasks.
      *
-     * @return false if there is no room for it, or this is closed; it will not run then
+     * @return false if this executor is full or closed; the task does not run then
      */
     public boolean offer(T task) {
         if (closed || size.get() >= capacity) {
@@ -99,10 +102,10 @@ public final class SerialExecutor<T extends Runnable> {
     }
 
     /**
-     * Runs a task on the calling thread if nothing else runs or waits, otherwise like {@link
-     * #offer}. The calling thread also runs what comes meanwhile, up to the end of its turn.
+     * Runs a task on the calling thread if this executor is idle, otherwise like {@link #offer}.
+     * The calling thread also runs tasks added meanwhile, up to the end of its turn.
      *
-     * @return false if there is no room for it, or this is closed; it will not run then
+     * @return false if this executor is full or closed; the task does not run then
      */
     public boolean offerHere(T task) {
         if (closed || size.get() >= capacity) {
@@ -119,12 +122,12 @@ public final class SerialExecutor<T extends Runnable> {
         return size.getAndIncrement() == 0;
     }
 
-    /** Whether no task runs or waits. */
+    /** Returns whether no task runs or waits. */
     public boolean isIdle() {
         return size.get() <= 0;
     }
 
-    /** Drops the tasks that wait, and takes no more. A task that runs goes on. */
+    /** Drops the waiting tasks and refuses new ones. A running task continues. */
     public void close() {
         closed = true;
     }
@@ -134,13 +137,14 @@ public final class SerialExecutor<T extends Runnable> {
             executor.execute(work);
             return true;
         } catch (RuntimeException | OutOfMemoryError e) {
-            // Servers refuse in different ways; the error says that there can be no more threads.
+            // Servers refuse with different exceptions; the error means that no thread can be
+            // created.
             if (runHereIfRefused) {
                 work.run();
                 return true;
             }
             while (runSome(tasksPerTurn, e)) {
-                // All of them go now.
+                // Refuse every waiting task.
             }
             return false;
         }

@@ -42,7 +42,7 @@ public final class DurationText {
         }
     }
 
-    /** The duration, if the text is one and it is longer than nothing. */
+    /** Returns the duration, or empty if the text is not a positive duration. */
     public static Optional<Duration> parse(String text) {
         try {
             return Optional.of(of(text)).filter(duration -> !duration.isZero());
@@ -52,10 +52,10 @@ public final class DurationText {
     }
 
     /**
-     * The duration; {@code 0} is one without a unit.
+     * Parses a duration; {@code 0} needs no unit.
      *
-     * @throws IllegalArgumentException if the text is no duration, a negative one, or one whose
-     *     milliseconds do not fit into a {@code long}
+     * @throws IllegalArgumentException if the text is not a duration, is negative, or overflows a
+     *     {@code long} of milliseconds
      */
     public static Duration of(String text) {
         String plain = text.strip().toLowerCase(Locale.ROOT);

@@ -18,17 +18,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object that came over a connection or from storage. A field that is not what
- * it must be is a failure that names it.
+ * Typed access to a JSON object from a connection or from storage. An invalid field causes an
+ * exception that names it.
  *
  * <p><b>Threads.</b> As safe as the map.
  *
- * @param fields the object as it was parsed
- * @param source who is to blame for a wrong field
+ * @param fields the parsed object
+ * @param source the sender, which determines the error code
  */
 public record Fields(Map<?, ?> fields, Source source) {
 
-    /** Where an object comes from. */
+    /** The sender of an object. */
     public enum Source {
         /** A node: a wrong field is {@link ErrorCode#PROTOCOL}. */
         NODE,
@@ -67,7 +67,7 @@ public record Fields(Map<?, ?> fields, Source source) {
 
     public long whole(String name) {
         Optional<Number> number = field(name, Number.class, "a number");
-        // What is beyond a long is its end, not what is left of it.
+        // Values beyond the range of a long saturate instead of wrapping.
         return number.isPresent() && number.get() instanceof Long whole
                 ? whole
                 : number.map(other -> (long) other.doubleValue()).orElse(0L);
@@ -127,7 +127,7 @@ public record Fields(Map<?, ?> fields, Source source) {
         return choice(name, type).orElse(absent);
     }
 
-    /** The payload of a value; JSON null if the field is absent. */
+    /** Returns the payload of a value; JSON null if the field is absent. */
     public Payload payload(String name) {
         return Payloads.fromFrame(fields.get(name));
     }
@@ -147,7 +147,7 @@ public record Fields(Map<?, ?> fields, Source source) {
         return texts;
     }
 
-    /** The object in a field; one without fields if it is absent. */
+    /** Returns the object in a field, or an empty object if the field is absent. */
     public Fields object(String name) {
         return new Fields(field(name, Map.class, "an object").orElse(Map.of()), source);
     }
@@ -167,19 +167,19 @@ public record Fields(Map<?, ?> fields, Source source) {
         return field(name, List.class, "a list").orElse(List.of());
     }
 
-    /** Every field of this object, converted, in the order of the frame. */
+    /** Returns every field of this object, converted, in the order of the frame. */
     public <T> Map<String, T> each(Function<@Nullable Object, T> conversion) {
         Map<String, T> all = new LinkedHashMap<>();
         fields.forEach((name, value) -> all.put((String) name, conversion.apply(value)));
         return all;
     }
 
-    /** Every field of this object as text. */
+    /** Returns every field of this object as text. */
     public Map<String, String> texts() {
         return each(String::valueOf);
     }
 
-    /** The fields of what is an object, else none. */
+    /** Returns the fields of an object, or no fields for any other value. */
     public static Fields of(@Nullable Object object) {
         return new Fields(object instanceof Map<?, ?> map ? map : Map.of());
     }

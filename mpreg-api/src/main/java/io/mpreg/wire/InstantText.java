@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class InstantText {
 
-    /** Fewer milliseconds are before 1973: somebody has given seconds. */
+    /** A smaller value lies before 1973 and is probably in seconds. */
     private static final long LEAST_MILLIS = 100_000_000_000L;
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
@@ -42,9 +42,9 @@ public final class InstantText {
     private InstantText() {}
 
     /**
-     * Reads a point in time.
+     * Parses a point in time.
      *
-     * @throws DateTimeException if the text is none; the message says what is missing
+     * @throws DateTimeException if the text is invalid; the message names the missing part
      */
     public static Instant parse(String text) {
         String plain = text.strip();
@@ -77,9 +77,9 @@ public final class InstantText {
     }
 
     /**
-     * The point in time of so many milliseconds since 1970.
+     * Converts milliseconds since 1970.
      *
-     * @throws DateTimeException if they are probably seconds
+     * @throws DateTimeException if the value is probably in seconds
      */
     public static Instant ofMillis(long millis) {
         if (millis != 0 && Math.abs(millis) < LEAST_MILLIS) {

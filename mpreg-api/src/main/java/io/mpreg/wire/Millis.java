@@ -3,8 +3,8 @@ package io.mpreg.wire;
 import java.time.Duration;
 
 /**
- * Milliseconds of durations, as messages and timers take them. A hundred years stand for whatever
- * is longer, so that a time that somebody adds to the present one is still in the future.
+ * Converts durations to milliseconds for messages and timers. Durations are capped at a hundred
+ * years, so that adding one to the current time cannot overflow.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -14,12 +14,12 @@ public final class Millis {
 
     private Millis() {}
 
-    /** The milliseconds of a duration. */
+    /** Returns the milliseconds of a duration. */
     public static long of(Duration duration) {
         return bounded(duration).toMillis();
     }
 
-    /** The duration, or the longest one. */
+    /** Returns the duration, capped at a hundred years. */
     public static Duration bounded(Duration duration) {
         if (duration.compareTo(MOST) > 0) {
             return MOST;

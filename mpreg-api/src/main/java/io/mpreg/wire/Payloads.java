@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a payload stands inside a JSON frame: JSON as itself, other bytes as {@code
+ * The encoding of payloads in JSON frames: JSON as itself, other bytes as {@code
  * {"$bytes":"<base64>","contentType":"..."}}.
  *
  * <p><b>Threads.</b> Stateless.
@@ -24,7 +24,7 @@ public final class Payloads {
 
     private Payloads() {}
 
-    /** What to write into a frame for a payload. */
+    /** Returns the value that represents a payload in a frame. */
     public static Object toFrame(Payload payload) {
         if (payload.isJson()) {
             return new RawJson(payload.bytes());
@@ -35,7 +35,7 @@ public final class Payloads {
         return form;
     }
 
-    /** The payload for which a value of a frame stands, as it was parsed or kept as text. */
+    /** Returns the payload that a parsed or raw value of a frame represents. */
     public static Payload fromFrame(@Nullable Object value) {
         if (value == null) {
             return Payload.NULL;
@@ -60,7 +60,9 @@ public final class Payloads {
                 : Payload.json(value.utf8());
     }
 
-    /* Only an object whose first field is one of the two, in any writing, can be the form. */
+    /*
+     * The wrapper must begin with one of its two fields, whose name may contain escapes.
+     */
     private static boolean mayBeForm(byte[] utf8) {
         int at = 0;
         while (at < utf8.length && utf8[at] != '"') {

@@ -1,4 +1,7 @@
-/** The frames of the client protocol. Shared by client and server; not for applications. */
+/**
+ * The field values of the client protocol: payloads, durations and times. Client and node use it;
+ * applications do not. Start at {@link io.mpreg.wire.Fields}.
+ */
 @NullMarked
 package io.mpreg.wire;
 

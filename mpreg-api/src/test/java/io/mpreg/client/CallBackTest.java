@@ -23,14 +23,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Functions that were quick for long, run on the connection's thread, and then wait for it. */
+/**
+ * A function that has earned a place on the reader thread may still block on its own connection.
+ */
 class CallBackTest {
 
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
     private static final int WHOLE_BINARY = 0x82;
     private static final int QUICK = 150;
 
-    /** A node that knows one client, message by message. */
+    /** A scripted node for one client. */
     private static final class Node implements AutoCloseable {
         private final RawServer server = new RawServer();
         private BinaryReader frame;
@@ -38,7 +40,7 @@ class CallBackTest {
 
         Node() throws Exception {}
 
-        /** Steps to the next message of the client; its type. */
+        /** Advances to the client's next message and returns its type. */
         int next() throws Exception {
             int type = frame == null ? -1 : frame.next();
             while (type < 0) {
@@ -173,7 +175,7 @@ class CallBackTest {
                                                                         .payload();
                                                     }));
             node.grant(Map.of("provider", "p"));
-            registering.get(PATIENCE_S, TimeUnit.SECONDS);
+            registering.get(TIMEOUT_S, TimeUnit.SECONDS);
             for (int i = 0; i < QUICK + 20; i++) {
                 assertThat(node.invoke(i)).isEqualTo(Payload.json("" + i));
             }

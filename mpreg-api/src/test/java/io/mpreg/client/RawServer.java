@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** The other end of one WebSocket, byte by byte. */
 public final class RawServer implements AutoCloseable {
 
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final ServerSocket listening;
     private Socket socket;
@@ -29,7 +29,7 @@ public final class RawServer implements AutoCloseable {
 
     public RawServer() throws IOException {
         listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        listening.setSoTimeout(PATIENCE_MS);
+        listening.setSoTimeout(TIMEOUT_MS);
     }
 
     /** A frame of the client, unmasked. */
@@ -43,10 +43,10 @@ public final class RawServer implements AutoCloseable {
         return request;
     }
 
-    /** Takes a connection up to its request. */
+    /** Accepts a connection and reads its HTTP request. */
     public void accept() throws IOException {
         socket = listening.accept();
-        socket.setSoTimeout(PATIENCE_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         in = new DataInputStream(socket.getInputStream());
         out = socket.getOutputStream();
         StringBuilder head = new StringBuilder();
@@ -56,7 +56,7 @@ public final class RawServer implements AutoCloseable {
         request = head.toString();
     }
 
-    /** Agrees to the handshake, and sends some bytes in the same breath. */
+    /** Completes the handshake, and sends further bytes in the same write. */
     public void agree(String subprotocol, byte[] early) throws Exception {
         Matcher key = Pattern.compile("Sec-WebSocket-Key: (\\S+)").matcher(request);
         key.find();

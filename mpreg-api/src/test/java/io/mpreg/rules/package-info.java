@@ -1,4 +1,4 @@
-/** What the API must keep to. */
+/** Architecture and compatibility rules of the API jar. */
 @NullMarked
 package io.mpreg.rules;
 

@@ -11,9 +11,9 @@ import io.mpreg.wire.json.JsonException;
 import java.util.Set;
 
 /**
- * Whatever bytes come: a decoder reads them or refuses them with its own exception, and what it has
- * read can be written. With {@code JAZZER_FUZZ=1} in the environment Jazzer looks for bytes that
- * break this; else the inputs that are kept are tried.
+ * A decoder either reads its input or refuses it with its own exception, and every decoded value
+ * can be encoded again. With {@code JAZZER_FUZZ=1} in the environment Jazzer searches for
+ * counterexamples; otherwise the stored inputs are run.
  */
 class DecoderFuzzTest {
 

@@ -49,10 +49,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java client and a node, in the compact form of the protocol and in JSON. */
+/** The Java client and a node, in the binary form of the protocol and in JSON. */
 class BinaryClientTest {
 
-    private static final long PATIENCE_S = 30;
+    private static final long TIMEOUT_S = 30;
 
     private final ExecutorService workers = Executors.newCachedThreadPool();
     private final ThreadTimers timers = new ThreadTimers(Thread::new);
@@ -100,7 +100,7 @@ class BinaryClientTest {
     void bothFormsMeanTheSame() throws Exception {
         for (Dialect from : Dialect.values()) {
             for (Dialect to : Dialect.values()) {
-                // What a closed client subscribed to may end a little later.
+                // The subscriptions of a closed client may end a little later.
                 String topic = "t." + from + "." + to;
                 try (RemoteMpregClient publisher = client(from);
                         RemoteMpregClient subscriber = client(to)) {
@@ -119,7 +119,7 @@ class BinaryClientTest {
                                                     .payload(Payload.json("{\"n\": 1}"))
                                                     .header("k", "v")
                                                     .correlationId("c"));
-                    Message<Payload> message = messages.poll(PATIENCE_S, TimeUnit.SECONDS);
+                    Message<Payload> message = messages.poll(TIMEOUT_S, TimeUnit.SECONDS);
                     assertThat(receipt.matched()).isEqualTo(1);
                     assertThat(receipt.correlationId()).isEqualTo("c");
                     assertThat(message.id()).isEqualTo(receipt.messageId());
@@ -128,7 +128,7 @@ class BinaryClientTest {
                     assertThat(message.headers().get("k")).contains("v");
                     Payload bytes = new Payload("application/x", new byte[] {1, 2});
                     publisher.topics().publish(topic + ".y", bytes);
-                    assertThat(messages.poll(PATIENCE_S, TimeUnit.SECONDS).payload())
+                    assertThat(messages.poll(TIMEOUT_S, TimeUnit.SECONDS).payload())
                             .isEqualTo(bytes);
                     assertThatThrownBy(() -> publisher.topics().publish("mpreg.x", Payload.NULL))
                             .isInstanceOfSatisfying(
@@ -161,7 +161,7 @@ class BinaryClientTest {
                                         .ended()
                                         .toCompletableFuture()
                                         .handle((none, why) -> ((MpregException) why).code()))
-                        .succeedsWithin(Duration.ofSeconds(PATIENCE_S))
+                        .succeedsWithin(Duration.ofSeconds(TIMEOUT_S))
                         .isEqualTo(ErrorCode.LIMIT_REACHED);
                 assertThat(client.topics().publish(topic, Payload.NULL).matched()).isZero();
             }
@@ -186,7 +186,7 @@ class BinaryClientTest {
                 there.rpc().register(FunctionSpec.named(name), call -> call.args().get(0));
                 for (Payload payload : List.of(random, monotone, Payload.json("1"))) {
                     here.topics().publish(name, payload);
-                    assertThat(heard.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo(payload);
+                    assertThat(heard.poll(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo(payload);
                     assertThat(here.rpc().call(name, payload).payload()).isEqualTo(payload);
                     here.cache("r").put(name, payload);
                     assertThat(there.cache("r").get(name).orElseThrow().payload())
@@ -216,7 +216,7 @@ class BinaryClientTest {
                                 taken.add(delivery.payload().text());
                                 delivery.ack();
                             });
-            assertThat(taken.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("\"m\"");
+            assertThat(taken.poll(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("\"m\"");
             assertThat(client.rpc().call("mpreg.echo", Payload.json("7")).payload().text())
                     .isEqualTo("7");
         }
@@ -244,11 +244,11 @@ class BinaryClientTest {
                 }
                 for (int i = 0; i < count; i++) {
                     assertThat(
-                                    outcomes.poll(PATIENCE_S, TimeUnit.SECONDS)
+                                    outcomes.poll(TIMEOUT_S, TimeUnit.SECONDS)
                                             .toCompletableFuture()
-                                            .get(PATIENCE_S, TimeUnit.SECONDS))
+                                            .get(TIMEOUT_S, TimeUnit.SECONDS))
                             .isTrue();
-                    assertThat(again.poll(PATIENCE_S, TimeUnit.SECONDS)).isFalse();
+                    assertThat(again.poll(TIMEOUT_S, TimeUnit.SECONDS)).isFalse();
                 }
                 QueueStats stats = client.queues().info(queue).orElseThrow().stats();
                 assertThat(stats.depth()).isZero();
@@ -270,12 +270,12 @@ class BinaryClientTest {
                             Payload.class,
                             delivery -> {
                                 outcomes.add(delivery.ack());
-                                gone.tryAcquire(PATIENCE_S, TimeUnit.SECONDS);
+                                gone.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS);
                             });
             assertThat(
-                            outcomes.poll(PATIENCE_S, TimeUnit.SECONDS)
+                            outcomes.poll(TIMEOUT_S, TimeUnit.SECONDS)
                                     .toCompletableFuture()
-                                    .get(PATIENCE_S / 2, TimeUnit.SECONDS))
+                                    .get(TIMEOUT_S / 2, TimeUnit.SECONDS))
                     .isTrue();
             gone.release(2);
         }
@@ -294,9 +294,9 @@ class BinaryClientTest {
                         delivery -> {
                             delivery.ack();
                             acknowledged.release();
-                            ended.tryAcquire(PATIENCE_S, TimeUnit.SECONDS);
+                            ended.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS);
                         });
-        assertThat(acknowledged.tryAcquire(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
+        assertThat(acknowledged.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
         client.close();
         try (RemoteMpregClient other = client(Dialect.BINARY)) {
             assertThat(other.queues().info("q").orElseThrow().stats().acknowledged()).isEqualTo(1);
@@ -319,7 +319,7 @@ class BinaryClientTest {
 
         @Override
         public void close() {
-            // They are the test's.
+            // The test owns the threads.
         }
     }
 
@@ -366,7 +366,7 @@ class BinaryClientTest {
                                             .callAsync(function, "x")
                                             .thenApply(value -> value.payload().text())
                                             .toCompletableFuture()
-                                            .get(PATIENCE_S, TimeUnit.SECONDS))
+                                            .get(TIMEOUT_S, TimeUnit.SECONDS))
                             .isEqualTo(start + "\"x\",null]");
                     assertThatThrownBy(() -> caller.rpc().call(function))
                             .isInstanceOfSatisfying(
@@ -383,7 +383,8 @@ class BinaryClientTest {
     @Test
     void keepsOrderAndLosesNothingWithManyUnderWay() throws Exception {
         int count = 20_000;
-        // Less than a subscription holds, whose subscriber may have no turn for a while.
+        // Below the subscription's capacity, because the subscriber may not be scheduled for a
+        // while.
         Semaphore room = new Semaphore(800);
         try (RemoteMpregClient publisher = client(Dialect.BINARY);
                 RemoteMpregClient subscriber = client(Dialect.BINARY)) {
@@ -399,7 +400,7 @@ class BinaryClientTest {
                             });
             List<CompletableFuture<PublishReceipt>> receipts = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                assertThat(room.tryAcquire(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
+                assertThat(room.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
                 receipts.add(
                         publisher
                                 .topics()
@@ -407,13 +408,13 @@ class BinaryClientTest {
                                 .toCompletableFuture());
                 if (receipts.size() == 200) {
                     for (CompletableFuture<PublishReceipt> receipt : receipts) {
-                        receipt.get(PATIENCE_S, TimeUnit.SECONDS);
+                        receipt.get(TIMEOUT_S, TimeUnit.SECONDS);
                     }
                     receipts.clear();
                 }
             }
             for (int i = 0; i < count; i++) {
-                assertThat(texts.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("" + i);
+                assertThat(texts.poll(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("" + i);
             }
         }
     }
@@ -457,7 +458,7 @@ class BinaryClientTest {
             }
             for (BlockingQueue<String> texts : all) {
                 for (int i = 0; i < count; i++) {
-                    assertThat(texts.poll(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("" + i);
+                    assertThat(texts.poll(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("" + i);
                 }
             }
         } finally {

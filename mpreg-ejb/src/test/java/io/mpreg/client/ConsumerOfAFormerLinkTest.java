@@ -28,10 +28,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two faults of consumers whose link broke. What they acknowledged while there was no link went to
- * the next node under its old id, which may have been another message's there: that one was lost.
- * And an exclusive one that came back before the node had noticed that it was gone got nothing any
- * more.
+ * Two faults of consumers whose link broke. An acknowledgement made without a link went to the next
+ * node under its old id, where it could remove another message. And an exclusive consumer that
+ * reconnected before the node noticed its absence got no more deliveries.
  */
 class ConsumerOfAFormerLinkTest {
 
@@ -55,7 +54,7 @@ class ConsumerOfAFormerLinkTest {
         client.close();
     }
 
-    /** A node that says yes to everything, on the thread that asks. */
+    /** A node that confirms every request, on the calling thread. */
     private final class Node implements Connector {
 
         @Override
@@ -102,7 +101,7 @@ class ConsumerOfAFormerLinkTest {
         }
     }
 
-    /** Runs everything at once, and what is for later when it is told to. */
+    /** Runs callbacks at once, and timers on demand. */
     private final class Threads implements ClientThreads {
 
         @Override
@@ -123,7 +122,7 @@ class ConsumerOfAFormerLinkTest {
 
         @Override
         public void close() {
-            // There are none.
+            // No threads to stop.
         }
     }
 
@@ -144,7 +143,9 @@ class ConsumerOfAFormerLinkTest {
         inbound.frame(frame.getBytes(StandardCharsets.UTF_8));
     }
 
-    /* Everything that is due by then, which may bring more. */
+    /*
+     * Runs the due timers, which may schedule more.
+     */
     private void passSomeTime() {
         for (Runnable action : List.copyOf(later)) {
             if (later.remove(action)) {

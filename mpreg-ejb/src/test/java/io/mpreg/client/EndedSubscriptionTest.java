@@ -30,7 +30,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A subscription that the node has ended is not put in place again, and its owner learns why. */
+/** A subscription that the node has ended is not restored, and its owner gets the reason. */
 class EndedSubscriptionTest {
 
     private static final String ANY_ULID = "01J8XYZ0000000000000000000";
@@ -54,7 +54,7 @@ class EndedSubscriptionTest {
         client.close();
     }
 
-    /** A node that says yes to everything but what it refuses, on the thread that asks. */
+    /** A node that confirms requests on the calling thread, unless it is set to refuse. */
     private final class Node implements Connector {
 
         @Override

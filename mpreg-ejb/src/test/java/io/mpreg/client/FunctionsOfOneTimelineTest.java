@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a function called or sent while it worked began a new timeline. */
+/** Calls and messages of a running function began a new timeline. */
 class FunctionsOfOneTimelineTest {
 
     private final ExecutorService workers = Executors.newCachedThreadPool();

@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A client whose node refuses for want of room. */
+/** A client whose sends are refused because the queue is full. */
 class RetryAdviceTest {
 
     private static final String ANY_ULID = "01J8XYZ0000000000000000000";
@@ -123,7 +123,7 @@ class RetryAdviceTest {
 
         @Override
         public void close() {
-            // There are none.
+            // No threads to stop.
         }
     }
 
@@ -133,7 +133,9 @@ class RetryAdviceTest {
                 .toCompletableFuture();
     }
 
-    /* The node says what it has kept to itself. */
+    /*
+     * Sends the replies that the node has held back.
+     */
     private void replies(int count) {
         for (int i = 0; i < count; i++) {
             unsaid.remove().run();

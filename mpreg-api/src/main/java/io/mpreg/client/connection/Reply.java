@@ -35,7 +35,7 @@ interface Reply {
     /** Fails a request that will get no reply. */
     void failed(MpregException failure);
 
-    /** The fields of a reply, whatever its form. */
+    /** Returns the fields of a reply, whatever its form. */
     static Fields fields(Object reply) {
         return reply instanceof Fields fields ? fields : BinaryReplies.reply(reply);
     }

@@ -49,7 +49,7 @@ public enum BatchFormat {
         void end(ByteArrayOutputStream frame) {}
     };
 
-    /** The frame of one message. */
+    /** Returns the frame of one message. */
     public abstract byte[] lone(byte[] message);
 
     abstract void begin(ByteArrayOutputStream frame);

@@ -23,7 +23,7 @@ final class ConnectFailures {
 
     private ConnectFailures() {}
 
-    /** The failure of an attempt to connect. */
+    /** Returns the failure of an attempt to connect. */
     static MpregException because(URI url, Throwable failure) {
         return failure instanceof IllegalArgumentException
                 ? MpregException.of(
@@ -59,7 +59,7 @@ final class ConnectFailures {
                 : "it does not answer as a node does: " + last;
     }
 
-    /** The failure of a handshake that the server refused with an HTTP status. */
+    /** Returns the failure of a handshake that the server refused with an HTTP status. */
     static MpregException status(URI url, int status, boolean hasCredentials) {
         return switch (status) {
             case UNAUTHORIZED -> ClientFailures.notAuthenticated(url, hasCredentials);

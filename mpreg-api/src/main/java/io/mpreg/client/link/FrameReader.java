@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reader of the frames that a server sends.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p>Not thread-safe.
  */
 final class FrameReader {
 
@@ -50,7 +50,7 @@ final class FrameReader {
         void ping(byte[] payload);
     }
 
-    /** The frame with which the server closed the connection; null if none came. */
+    /** Returns the frame with which the server closed the connection; null if none came. */
     @Nullable CloseFrame closing() {
         return closing;
     }

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Arguments of calls, each with its length, so that nobody has to look inside to find the next. */
+/**
+ * Encodes the arguments of calls. Each has a length prefix, so that it can be skipped without
+ * parsing.
+ */
 final class Arguments {
 
     private static final int TYPED = 1;
@@ -28,7 +31,9 @@ final class Arguments {
         }
     }
 
-    /* The lowest bit of the length says whether the type of the content is told. */
+    /*
+     * The lowest bit of the length says whether a content type is included.
+     */
     private static void value(BinaryWriter out, Payload value) {
         byte[] bytes = value.bytes();
         if (value.isJson()) {

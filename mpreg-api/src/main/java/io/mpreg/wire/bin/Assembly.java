@@ -9,10 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the parts of long messages together, within bounds. Memory grows with what has come, not
- * with what was announced.
+ * Reassembles long messages from their parts, within limits. Memory grows with the bytes received,
+ * not with the size announced.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class Assembly {
 
@@ -24,22 +24,26 @@ public final class Assembly {
     private long announced;
 
     /**
-     * @param mostBytes how many bytes the messages under way may have together
+     * Creates an assembly.
+     *
+     * @param mostBytes the size limit of all messages in flight together
      */
     public Assembly(long mostBytes) {
         this(mostBytes, mostBytes);
     }
 
     /**
-     * @param mostBytes how many bytes one message may have
-     * @param mostTogether how many bytes the messages under way may have together
+     * Creates an assembly.
+     *
+     * @param mostBytes the size limit of one message
+     * @param mostTogether the size limit of all messages in flight together
      */
     public Assembly(long mostBytes, long mostTogether) {
         this.mostBytes = mostBytes;
         this.mostTogether = mostTogether;
     }
 
-    /** One message under way. */
+    /** One message in flight. */
     private static final class Transfer {
         private final int total;
         private byte[] frame;
@@ -62,12 +66,11 @@ public final class Assembly {
     }
 
     /**
-     * Takes a part. Parts of a message that was refused are ignored.
+     * Adds a part. Parts of a refused message are ignored.
      *
-     * @return a frame with the whole message, if this was its last part; else null
-     * @throws BinaryException if it does not fit to the parts before it
-     * @throws MpregException if its message has too many bytes, or too many others are under way;
-     *     only with the first part of a message
+     * @return a frame with the whole message after its last part, otherwise null
+     * @throws BinaryException if the part does not match the earlier parts
+     * @throws MpregException at a first part, if the message is too large or too many are in flight
      */
     public byte @Nullable [] take(PartForm.Part part) {
         Transfer transfer = part.first() ? begin(part) : transfers.get(part.transfer());
@@ -128,12 +131,12 @@ public final class Assembly {
         }
     }
 
-    /** How many bytes the messages under way will have. */
+    /** Returns the announced size of the messages in flight, in bytes. */
     public long announced() {
         return announced;
     }
 
-    /** How many bytes of messages under way are held. */
+    /** Returns the bytes held for messages in flight. */
     public long held() {
         long held = 0;
         for (Transfer transfer : transfers.values()) {

@@ -1,6 +1,6 @@
 package io.mpreg.wire.bin;
 
-/** The bytes are no frame; the message says where and why. */
+/** A malformed binary frame. The message gives the position and the reason. */
 public final class BinaryException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -12,11 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a frame: {@link #next} steps to a message, the other methods read what it holds.
+ * Reads a binary frame: {@link #next} advances to a message, the other methods read its content.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p><b>Threads.</b> Not thread-safe.
  *
- * <p><b>Failure.</b> {@link BinaryException} for whatever is not there.
+ * <p><b>Failure.</b> {@link BinaryException} for missing or malformed data.
  */
 public final class BinaryReader {
 
@@ -29,7 +29,7 @@ public final class BinaryReader {
     private int at;
     private int end;
 
-    // The time that was read last: many messages of a frame have the same.
+    // The last timestamp, cached because many messages of a frame share it.
     private Instant instant = Instant.EPOCH;
     private long millis;
 
@@ -38,15 +38,15 @@ public final class BinaryReader {
         this(frame, 0, frame.length, null);
     }
 
-    /** Reads a whole frame, of a connection on which these texts came lately. */
+    /** Reads a whole frame, using the connection's cache of recent strings. */
     public BinaryReader(byte[] frame, Texts texts) {
         this(frame, 0, frame.length, texts);
     }
 
     /**
-     * Reads a frame that is a part of an array, which must not change meanwhile.
+     * Reads a frame from a range of an array, which must not change meanwhile.
      *
-     * @param texts what came lately over the connection; null for none
+     * @param texts the connection's cache of recent strings, or null
      */
     public BinaryReader(byte[] array, int from, int to, @Nullable Texts texts) {
         in = array;
@@ -58,7 +58,7 @@ public final class BinaryReader {
         }
     }
 
-    /** Reads bytes that are no frame, from the first one on. */
+    /** Reads bytes that have no framing. */
     static BinaryReader unframed(byte[] bytes) {
         return new BinaryReader(bytes, bytes.length);
     }
@@ -71,7 +71,7 @@ public final class BinaryReader {
     }
 
     /**
-     * Steps to the next message.
+     * Advances to the next message.
      *
      * @return its type; -1 at the end of the frame
      */
@@ -92,8 +92,8 @@ public final class BinaryReader {
     }
 
     /**
-     * The number that the present message begins with, which is the id of a request; 0 if it has
-     * none.
+     * Returns the first number of the current message, which is the id of a request, or 0 if there
+     * is none.
      */
     public long head() {
         at = begin;
@@ -104,17 +104,17 @@ public final class BinaryReader {
         }
     }
 
-    /** The publication that was read last; null if there is none. */
+    /** Returns the publication that was read last; null if there is none. */
     @Nullable Publication lastPublication() {
         return publication;
     }
 
-    /** A publication was read; null while it is not. */
+    /** Records the publication just read, or null while one is being read. */
     void published(@Nullable Publication read) {
         publication = read;
     }
 
-    /** The message of a subscription that was read last. */
+    /** Returns the message of a subscription that was read last. */
     LastPush lastPush() {
         return push;
     }
@@ -124,7 +124,7 @@ public final class BinaryReader {
         return in[at++] & 0xFF;
     }
 
-    /** The next octet, which is still to be read. */
+    /** Returns the next byte without consuming it. */
     int peek() {
         need(1);
         return in[at] & 0xFF;
@@ -162,7 +162,7 @@ public final class BinaryReader {
         return text;
     }
 
-    /** The text that some bytes of an array are. */
+    /** Decodes a range of an array as UTF-8. */
     static String text(byte[] array, int from, int length) {
         String text = new String(array, from, length, StandardCharsets.UTF_8);
         if (!Utf8.isRead(text, array, from, length)) {
@@ -171,7 +171,7 @@ public final class BinaryReader {
         return text;
     }
 
-    /** A text that is likely to come again, such as a topic. */
+    /** Reads a string that is likely to recur, such as a topic. */
     public String name() {
         Texts lately = texts;
         if (lately == null) {
@@ -183,7 +183,7 @@ public final class BinaryReader {
         return text;
     }
 
-    /** A time, as milliseconds since 1970. */
+    /** Reads a timestamp in milliseconds since 1970. */
     Instant instant() {
         long number = number();
         if (number != millis) {
@@ -206,7 +206,7 @@ public final class BinaryReader {
         return new Headers(values);
     }
 
-    /** A copy of the next so many bytes. */
+    /** Reads the given number of bytes into a new array. */
     public byte[] bytes(long count) {
         int length = length(count);
         byte[] bytes = Arrays.copyOfRange(in, at, at + length);
@@ -214,7 +214,7 @@ public final class BinaryReader {
         return bytes;
     }
 
-    /** A copy of the bytes up to the end of the message. */
+    /** Reads the rest of the message into a new array. */
     public byte[] rest() {
         byte[] rest = Arrays.copyOfRange(in, at, end);
         at = end;

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a frame: the version, then messages, each with {@link #begin} and {@link #end}.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p>Not thread-safe.
  */
 public final class BinaryWriter {
 
-    /** The length of a message is written into as many bytes, whatever it is. */
+    /** The length of a message is always written with this many bytes. */
     private static final int LENGTH_BYTES = 4;
 
     private final int from;
@@ -32,15 +32,15 @@ public final class BinaryWriter {
     private boolean refers;
     private boolean halved;
 
-    /** A frame without messages. */
+    /** Creates an empty frame. */
     public BinaryWriter() {
         this(0);
     }
 
     /**
-     * A frame without messages, with room before it for what its carrier needs.
+     * Creates an empty frame with space for a transport header.
      *
-     * @param room how many bytes of {@link #array} the frame leaves free at the beginning
+     * @param room the bytes left free at the start of {@link #array}
      */
     public BinaryWriter(int room) {
         from = room;
@@ -56,63 +56,65 @@ public final class BinaryWriter {
     }
 
     /**
-     * Says whether a message may refer to the one before it in the frame, because whoever reads it
-     * knows {@link Feature#REFERENCES} and every message stays in the frame it is written to.
+     * Sets whether a message may refer to the previous one. That requires a reader with {@link
+     * Feature#REFERENCES}, and that no message is moved to another frame.
      */
     public void refers(boolean may) {
         refers = may;
     }
 
-    /** The message that the next one may refer to; null if it may refer to none. */
+    /** Returns the message that the next one may refer to; null if it may refer to none. */
     @Nullable LastLetter lastLetter() {
         return refers ? lastLetter : null;
     }
 
-    /** The publication that the next one may refer to; null if there is none. */
+    /** Returns the publication that the next one may refer to; null if there is none. */
     @Nullable Publication lastPublication() {
         return lastPublication;
     }
 
-    /** A publication was written. */
+    /** Records the publication just written. */
     void published(Publication publication) {
         if (refers) {
             lastPublication = publication;
         }
     }
 
-    /** How many bytes the frame has. */
+    /** Returns the size of the frame in bytes. */
     public int size() {
         return at - from;
     }
 
-    /** Forgets what was written after the frame had so many bytes. */
+    /** Truncates the frame to the given size. */
     public void cut(int size) {
         at = from + size;
         forget();
     }
 
-    /* What comes next stands for itself. */
+    /*
+     * The next message must not refer to an earlier one.
+     */
     private void forget() {
         lastLetter.clear();
         lastPublication = null;
     }
 
-    /** Whether there is a message. */
+    /** Returns whether the frame has no message. */
     public boolean isEmpty() {
         return at == from + 1;
     }
 
-    /** A copy of the frame. */
+    /** Returns a copy of the frame. */
     public byte[] toBytes() {
         return tail(0);
     }
 
-    /** A copy of the frame from its byte number so much on. */
+    /** Returns a copy of the frame from the given offset on. */
     public byte[] tail(int first) {
         return Arrays.copyOfRange(out, from + first, at);
     }
 
-    /** Where the frame is, after the room before it; until something more is written. */
+    /** Returns the backing array, header space included. It is valid until the next write. */
     public byte[] array() {
         return out;
     }
@@ -136,14 +138,14 @@ public final class BinaryWriter {
         return this;
     }
 
-    /** A message that is an object of the JSON protocol. */
+    /** Writes a message that holds an object of the JSON protocol. */
     public BinaryWriter json(Consumer<JsonWriter> object) {
         json.cut(0);
         object.accept(json);
         return json(json.toBytes());
     }
 
-    /** A message that is an object of the JSON protocol. */
+    /** Writes a message that holds an object of the JSON protocol. */
     public BinaryWriter json(byte[] utf8) {
         return begin(MessageType.JSON).rest(utf8).end();
     }
@@ -154,7 +156,7 @@ public final class BinaryWriter {
         return this;
     }
 
-    /** A number that is not negative, the smaller the shorter. */
+    /** Writes a non-negative number of variable length. */
     public BinaryWriter number(long value) {
         ensure(10);
         long rest = value;
@@ -205,8 +207,8 @@ public final class BinaryWriter {
     }
 
     /**
-     * Whether a text had half a character, which UTF-8 cannot say, since somebody asked the last
-     * time.
+     * Returns whether a string written since the last call had a lone surrogate, which UTF-8 cannot
+     * encode.
      */
     public boolean wasHalved() {
         boolean was = halved;
@@ -222,7 +224,7 @@ public final class BinaryWriter {
         return this;
     }
 
-    /** Bytes up to the end of the message. */
+    /** Writes the last bytes of a message, without a length. */
     public BinaryWriter rest(byte[] bytes) {
         ensure(bytes.length);
         System.arraycopy(bytes, 0, out, at, bytes.length);
@@ -231,9 +233,9 @@ public final class BinaryWriter {
     }
 
     /**
-     * A text as JSON, up to the end of the message, if it can stand there as it is.
+     * Writes a string as JSON at the end of the message, if it needs no escapes.
      *
-     * @return false if it cannot; nothing is written then
+     * @return false if nothing was written
      */
     boolean plainJson(String text) {
         byte[] utf8 = Json.plain(text);
@@ -248,7 +250,7 @@ public final class BinaryWriter {
         return true;
     }
 
-    /** Some bytes of an array. */
+    /** Writes a range of an array. */
     public BinaryWriter bytes(byte[] array, int from, int to) {
         ensure(to - from);
         System.arraycopy(array, from, out, at, to - from);

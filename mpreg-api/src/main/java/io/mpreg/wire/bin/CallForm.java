@@ -15,13 +15,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of one command that waits for nothing, and its result, in their compact form.
+ * The binary form of a request with one command and no dependencies, and of its result.
  *
  * <p><b>Threads.</b> Stateless.
  */
 public final class CallForm {
 
-    /** The name of a command that has no other. */
+    /** The default name of the command. */
     public static final String COMMAND = "call";
 
     private static final int HAS_TIMEOUT = 1;
@@ -38,11 +38,11 @@ public final class CallForm {
     private CallForm() {}
 
     /**
-     * A request. Its arguments are values: nothing inside them is a reference.
+     * A request. Its arguments are plain values without references.
      *
      * @param command the name of its one command
-     * @param timeout how long it may take, if it says so
-     * @param correlationId what ties it to others, if it says so
+     * @param timeout the timeout, if given
+     * @param correlationId the correlation id, if given
      */
     public record Call(
             String command,
@@ -53,12 +53,12 @@ public final class CallForm {
             Optional<String> correlationId) {}
 
     /**
-     * What became of it.
+     * The outcome of a call.
      *
-     * @param value its value, if it succeeded
-     * @param error what failed, if something did
-     * @param micros how long it ran
-     * @param waitedMicros how long it waited
+     * @param value the value, if the call succeeded
+     * @param error the error, if it failed
+     * @param micros the run time
+     * @param waitedMicros the waiting time
      */
     public record Result(
             String requestId,
@@ -71,7 +71,7 @@ public final class CallForm {
             long micros,
             long waitedMicros) {
 
-        /** The same as others get it. */
+        /** Converts this to the API's result. */
         public RpcResult toResult(String command, ValueCodec codec) {
             Optional<Value> known = value.map(payload -> new Value(payload, codec));
             CommandOutcome outcome =
@@ -96,7 +96,7 @@ public final class CallForm {
         }
     }
 
-    /** A request to call a function. */
+    /** Writes a request to call a function. */
     public static void call(BinaryWriter out, long id, Call call) {
         boolean named = !call.command().equals(COMMAND);
         out.begin(MessageType.CALL)
@@ -140,9 +140,9 @@ public final class CallForm {
     }
 
     /**
-     * The reply to a request to call a function.
+     * Writes the reply to a call.
      *
-     * @param outcome that of its one command
+     * @param outcome the outcome of its one command
      */
     public static void result(BinaryWriter out, long id, RpcResult result, CommandOutcome outcome) {
         boolean correlated = !isDerived(result.correlationId(), result.requestId());
@@ -210,7 +210,7 @@ public final class CallForm {
                 requestId, correlation, status, value, error, node, attempt, micros, waited);
     }
 
-    /** Whether a correlation id is that of a request to which a node gave both. */
+    /** Returns whether the node derived the correlation id from the request id. */
     static boolean isDerived(String correlationId, String requestId) {
         String prefix = MpregSystem.RPC.trackingPrefix();
         return requestId.startsWith(prefix)
@@ -219,7 +219,7 @@ public final class CallForm {
                 : correlationId.equals(requestId);
     }
 
-    /** The correlation id of a request to which a node gave both. */
+    /** Returns the correlation id that a node derives from a request id. */
     static String derived(String requestId) {
         String prefix = MpregSystem.RPC.trackingPrefix();
         return requestId.startsWith(prefix) ? requestId.substring(prefix.length()) : requestId;

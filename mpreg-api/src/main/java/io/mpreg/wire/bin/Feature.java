@@ -3,12 +3,12 @@ package io.mpreg.wire.bin;
 import java.util.List;
 
 /**
- * What a side of the compact protocol knows beyond its first version. Each says so in {@code
- * hello}, in the field {@code features}; what the other does not know is not used with it.
+ * The optional features of the binary protocol. Each side lists its own in the field {@code
+ * features} of {@code hello}; a feature is used only if both support it.
  */
 public final class Feature {
 
-    /** Calls, results, invocations and returns in compact form. */
+    /** Calls, results, invocations and returns in binary form. */
     public static final String CALLS = "calls";
 
     /** Several deliveries acknowledged by one message. */
@@ -17,7 +17,7 @@ public final class Feature {
     /** Long messages in parts. */
     public static final String PARTS = "parts";
 
-    /** Messages made smaller by DEFLATE, for who asks for them. */
+    /** DEFLATE compression of messages, on request. */
     public static final String PACKING = "deflate";
 
     /** The name of the caller in invocations. */
@@ -26,10 +26,10 @@ public final class Feature {
     /** Publications, and messages of subscriptions, that refer to the one before in their frame. */
     public static final String REFERENCES = "references";
 
-    /** Deliveries that a client gives back by itself when it cancels their consumer. */
+    /** The client releases unprocessed deliveries itself when it cancels a consumer. */
     public static final String RELEASE = "release";
 
-    /** All that this version knows. */
+    /** All features of this version. */
     public static final List<String> ALL =
             List.of(CALLS, ACKS, PARTS, PACKING, PRINCIPAL, REFERENCES, RELEASE);
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invocations of functions that a client provides, and what they return, in their compact form.
+ * The binary form of invocations of a client's functions, and of their outcomes.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -25,11 +25,11 @@ public final class InvokeForm {
     /**
      * An invocation.
      *
-     * @param number its id, as the node gave it
+     * @param number the id that the node assigned
      * @param provider the id of the registration
-     * @param deadlineMs how many milliseconds are left
+     * @param deadlineMs the remaining time
      * @param command the name of the command
-     * @param principal who called; empty for nobody, and where that is not told
+     * @param principal the caller's name; empty if anonymous or not transmitted
      */
     public record Invoked(
             long number,
@@ -46,16 +46,16 @@ public final class InvokeForm {
             String principal) {}
 
     /**
-     * How an invocation ended.
+     * The outcome of an invocation.
      *
-     * @param number its id
-     * @param value what it returned; null if it failed
-     * @param message why it failed; empty if it did not
-     * @param type what it failed with; empty if that is not known
+     * @param number the id of the invocation
+     * @param value the result; null after a failure
+     * @param message the error text; empty after success
+     * @param type the type of the exception; empty if unknown
      */
     public record Returned(long number, @Nullable Payload value, String message, String type) {}
 
-    /** An invocation for a client. */
+    /** Writes an invocation. */
     public static void invoke(BinaryWriter out, Invoked invoked) {
         boolean correlated = !CallForm.isDerived(invoked.correlationId(), invoked.requestId());
         boolean named = !invoked.command().equals(CallForm.COMMAND);
@@ -130,7 +130,7 @@ public final class InvokeForm {
                 principal);
     }
 
-    /** What an invocation returned. */
+    /** Writes the result of an invocation. */
     public static void returned(BinaryWriter out, long number, Payload value) {
         out.begin(MessageType.RETURN).number(number).octet(value.isJson() ? 0 : HAS_TYPE);
         if (!value.isJson()) {
@@ -139,13 +139,13 @@ public final class InvokeForm {
         out.rest(value.bytes()).end();
     }
 
-    /** Why an invocation failed. */
+    /** Writes the failure of an invocation. */
     public static void failed(BinaryWriter out, long number, String message, String type) {
         out.begin(MessageType.RETURN).number(number).octet(HAS_ERROR).text(message).text(type);
         out.end();
     }
 
-    /** Reads how an invocation ended. */
+    /** Reads the outcome of an invocation. */
     public static Returned returned(BinaryReader in) {
         long number = in.number();
         int flags = in.octet();

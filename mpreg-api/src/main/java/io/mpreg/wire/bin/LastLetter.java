@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last letter that was written to a frame, which the next one may refer to.
+ * The last subscription message written to a frame, which the next one may refer to.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class LastLetter {
 
@@ -24,7 +24,7 @@ final class LastLetter {
         letter = last;
     }
 
-    /** Whether it went to the same subscriptions, on the same topic, with the same headers. */
+    /** Returns whether the next message has the same subscriptions, topic and headers. */
     boolean isLike(List<String> to, Letter next) {
         Letter last = letter;
         return last != null
@@ -33,9 +33,7 @@ final class LastLetter {
                 && subscriptions.equals(to);
     }
 
-    /**
-     * Whether it was made just before: its id comes before the next one's, its time is the same.
-     */
+    /** Returns whether the next message has the following id and the same timestamp. */
     boolean isBefore(Letter next) {
         Letter last = letter;
         if (last == null) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last message of a subscription that was read from a frame, which the next one may refer to.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p>Not thread-safe.
  */
 final class LastPush {
 
@@ -18,7 +18,7 @@ final class LastPush {
     private @Nullable Message<?> message;
     private boolean whole;
 
-    /** Another message is being read; what was not read to its end is nothing to refer to. */
+    /** Marks the start of a message. A partly read message cannot be referred to. */
     void reading() {
         if (!whole) {
             message = null;

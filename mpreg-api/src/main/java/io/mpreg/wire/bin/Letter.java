@@ -5,28 +5,24 @@ import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 
-/** A message as it is written for its subscriptions. */
+/** The fields of a message that are written for its subscriptions. */
 public interface Letter {
 
-    /** The message's id. */
     Ulid id();
 
-    /** Where it was published. */
     String topic();
 
-    /** What it holds. */
     Payload payload();
 
-    /** The strings beside it. */
     Headers headers();
 
-    /** When the node took it, in milliseconds since 1970. */
+    /** Returns the time at which the node accepted the message, in milliseconds since 1970. */
     long millis();
 
-    /** Whether it comes from the past. */
+    /** Returns whether the message is replayed from the backlog. */
     boolean replayed();
 
-    /** A message of the API as a letter. */
+    /** An adapter for a message of the API. */
     record Of(Message<?> message) implements Letter {
 
         @Override

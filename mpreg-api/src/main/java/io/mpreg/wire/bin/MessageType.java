@@ -1,6 +1,6 @@
 package io.mpreg.wire.bin;
 
-/** What stands in a frame. A type that is not known is stepped over. */
+/** The types of messages in a binary frame. Readers skip unknown types. */
 public final class MessageType {
 
     /** The first byte of every frame. */
@@ -12,7 +12,7 @@ public final class MessageType {
     /** A request to publish. */
     public static final int PUBLISH = 1;
 
-    /** The reply to it. */
+    /** The reply to the request above. */
     public static final int PUBLISHED = 2;
 
     /** A message of a subscription. */
@@ -21,7 +21,7 @@ public final class MessageType {
     /** A request to send to a queue. */
     public static final int SEND = 4;
 
-    /** The reply to it. */
+    /** The reply to the request above. */
     public static final int SENT = 5;
 
     /** A delivery to a consumer. */
@@ -30,7 +30,7 @@ public final class MessageType {
     /** A request to acknowledge a delivery. */
     public static final int ACK = 7;
 
-    /** The reply to it. */
+    /** The reply to the request above. */
     public static final int ACKED = 8;
 
     /** A message of several subscriptions. */
@@ -39,13 +39,13 @@ public final class MessageType {
     /** A request to call one function. */
     public static final int CALL = 10;
 
-    /** The reply to it. */
+    /** The reply to the request above. */
     public static final int RESULT = 11;
 
     /** An invocation of a function that a client provides. */
     public static final int INVOKE = 12;
 
-    /** What it returned; without a reply. */
+    /** The outcome of an invocation. It has no reply. */
     public static final int RETURN = 13;
 
     /** One reply to several requests to publish. */
@@ -54,16 +54,16 @@ public final class MessageType {
     /** A request to acknowledge several deliveries. */
     public static final int ACKS = 15;
 
-    /** The reply to it. */
+    /** The reply to the request above. */
     public static final int ALL_ACKED = 16;
 
     /** A part of a long message. */
     public static final int PART = 17;
 
-    /** A message that was made smaller. */
+    /** A compressed message. */
     public static final int PACKED = 18;
 
-    /** Nothing: makes a frame longer where that lets it leave sooner. Nobody knows this type. */
+    /** Padding, used where a longer frame is sent sooner. Readers skip it as an unknown type. */
     public static final int FILLING = 127;
 
     private MessageType() {}

@@ -10,24 +10,24 @@ import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that were made smaller by DEFLATE (RFC 1951, in the frame of RFC 1950).
+ * Packed messages: compressed with DEFLATE (RFC 1951) in the zlib format (RFC 1950).
  *
  * <p><b>Threads.</b> Stateless.
  */
 public final class PackForm {
 
-    /** So many bytes hold the type, the length and the id of a message. */
+    /** Enough bytes for the type, the length and the id of a message. */
     private static final int HEAD = 32;
 
     private PackForm() {}
 
     /**
-     * Makes a message smaller.
+     * Compresses a message.
      *
      * @param array holds the message
-     * @param from where it begins
-     * @param to behind its end
-     * @return the message that holds it; null if that would not be smaller
+     * @param from the start of the message
+     * @param to the end of the message, exclusive
+     * @return the packed message, or null if it would not be smaller
      */
     public static byte @Nullable [] pack(byte[] array, int from, int to) {
         int size = to - from;
@@ -52,7 +52,7 @@ public final class PackForm {
     /**
      * A packed message.
      *
-     * @param size how many bytes it has unpacked, as it says
+     * @param size the announced size after unpacking
      */
     public record Packed(long size, byte[] bytes) {}
 
@@ -61,7 +61,7 @@ public final class PackForm {
         return new Packed(in.number(), in.rest());
     }
 
-    /** The head of a packed message that is not to be unpacked. */
+    /** Returns the head of a packed message without unpacking the rest. */
     public static PartForm.Head head(Packed message) {
         byte[] first = new byte[HEAD];
         Inflater inflater = new Inflater();
@@ -76,12 +76,12 @@ public final class PackForm {
     }
 
     /**
-     * The frame with the message that is packed in one.
+     * Unpacks a message into a frame of its own.
      *
-     * @param most how many bytes it may have
-     * @throws BinaryException if it is none
-     * @throws MpregException {@link ErrorCode#PAYLOAD_TOO_LARGE} if it has more bytes; nothing is
-     *     unpacked then
+     * @param most the size limit in bytes
+     * @throws BinaryException if the message is malformed
+     * @throws MpregException {@link ErrorCode#PAYLOAD_TOO_LARGE}, before unpacking, if it exceeds
+     *     the limit
      */
     public static byte[] unpack(Packed message, long most) {
         long size = message.size();
@@ -92,7 +92,7 @@ public final class PackForm {
                     Map.of("limit", most, "bytes", size));
         }
         byte[] packed = message.bytes();
-        // Nobody can pack better than that: what is announced is not believed before.
+        // DEFLATE cannot exceed this ratio, so a larger announced size is false.
         if (size > 1032L * packed.length + 64) {
             throw new BinaryException("so few bytes do not unpack to " + size);
         }
@@ -123,7 +123,7 @@ public final class PackForm {
         return frame;
     }
 
-    /** The message, packed if that makes it smaller. */
+    /** Returns the message, packed if that makes it smaller. */
     public static byte[] packed(byte[] message) {
         byte[] smaller = pack(message, 0, message.length);
         return smaller == null ? message : smaller;

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parts of a long message, so that no frame is long: others come between its parts, and nobody has
- * to take it in one piece before it may be refused.
+ * Splits a long message into parts. Other messages can pass between the parts, and the receiver can
+ * refuse the message before it has all of it.
  *
  * <p><b>Threads.</b> Stateless.
  */
 public final class PartForm {
 
-    /** A message of more bytes is sent in parts. */
+    /** The size in bytes above which a message is sent in parts. */
     public static final int LONG = 256 << 10;
 
-    /** The most bytes of a part. */
+    /** The maximum size of a part in bytes. */
     public static final int MOST = 64 << 10;
 
     private static final int FIRST = 1;
@@ -25,11 +25,11 @@ public final class PartForm {
     /**
      * A part.
      *
-     * @param transfer to which message it belongs; unique among those that one side has under way
-     * @param first whether it is the first one
-     * @param last whether it is the last one
-     * @param total how many bytes the message has, if it is the first one
-     * @param bytes some of the message's bytes, which begin with its type
+     * @param transfer identifies the message among the sender's messages in flight
+     * @param first true for the first part
+     * @param last true for the last part
+     * @param total the size of the message; only in the first part
+     * @param bytes a slice of the message, whose first byte is its type
      */
     public record Part(long transfer, boolean first, boolean last, long total, byte[] bytes) {}
 
@@ -37,10 +37,10 @@ public final class PartForm {
      * Writes a part.
      *
      * @param array holds the message
-     * @param begin where the message begins
-     * @param end behind its end
-     * @param at where the part begins
-     * @return where the next part begins
+     * @param begin the start of the message
+     * @param end the end of the message, exclusive
+     * @param at the start of the part
+     * @return the start of the next part
      */
     public static int part(
             BinaryWriter out, long transfer, byte[] array, int begin, int end, int at) {
@@ -56,7 +56,7 @@ public final class PartForm {
         return next;
     }
 
-    /** The messages that are the parts of a long one. */
+    /** Splits a long message into encoded parts. */
     public static List<byte[]> split(long transfer, byte[] message) {
         List<byte[]> parts = new ArrayList<>();
         BinaryWriter out = new BinaryWriter();
@@ -79,17 +79,17 @@ public final class PartForm {
     }
 
     /**
-     * What the first part of a message tells of it.
+     * The start of a message, as found in its first part.
      *
-     * @param type its type
-     * @param number the number that it begins with, which is the id of a request
+     * @param type the message type
+     * @param number the first number, which is the id of a request
      */
     public record Head(int type, long number) {}
 
     /**
-     * The head of a message that is not whole.
+     * Reads the head of an incomplete message.
      *
-     * @throws BinaryException if its first part does not even hold that
+     * @throws BinaryException if the first part is too short
      */
     public static Head head(byte[] first) {
         BinaryReader in = BinaryReader.unframed(first);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Publications, their receipts, and messages in their compact form.
+ * Publications, their receipts, and messages in their binary form.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -42,7 +42,7 @@ public final class PublishForm {
 
     private PublishForm() {}
 
-    /** Whether the compact form has room for everything that a publication asks for. */
+    /** Returns whether the binary form can express all options of a publication. */
     public static boolean fits(Publication publication) {
         return publication.priority() == Priority.NORMAL
                 && publication.timeToLive().isEmpty()
@@ -50,9 +50,9 @@ public final class PublishForm {
     }
 
     /**
-     * A request to publish a message that {@link #fits}.
+     * Writes a request to publish a message that {@link #fits}.
      *
-     * @param publication its payload is a {@link Payload}
+     * @param publication a publication whose payload is a {@link Payload}
      */
     public static void publish(BinaryWriter out, long id, Publication publication) {
         Payload payload = (Payload) publication.payload();
@@ -89,7 +89,7 @@ public final class PublishForm {
         out.published(publication);
     }
 
-    /** Whether who sends the request that is to be read understands one reply to several. */
+    /** Returns whether the sender of the current request accepts one reply for several requests. */
     public static boolean takesRuns(BinaryReader in) {
         return (in.peek() & TAKES_RUNS) != 0;
     }
@@ -97,7 +97,7 @@ public final class PublishForm {
     /**
      * Reads a request to publish, after its id.
      *
-     * @throws MpregRequestException if a payload of JSON is none
+     * @throws MpregRequestException if a JSON payload is malformed
      */
     public static Publication publication(BinaryReader in) {
         Publication last = in.lastPublication();
@@ -121,13 +121,13 @@ public final class PublishForm {
         Headers headers = (flags & HAS_HEADERS) != 0 ? in.headers() : known;
         Payload payload = payload(in, flags);
         Publication publication = new Publication(topic, payload, headers, id, guarantee);
-        // The next one may refer to it, even if nobody gets this payload.
+        // The next publication may refer to this one, even if this payload is refused.
         in.published(publication);
         checked(payload);
         return publication;
     }
 
-    /** Checks that a payload of JSON is one. */
+    /** Checks that a JSON payload is well formed. */
     static void checked(Payload payload) {
         if (payload.isJson()) {
             try {
@@ -138,7 +138,7 @@ public final class PublishForm {
         }
     }
 
-    /** The reply to a request to publish. */
+    /** Writes the reply to a request to publish. */
     public static void published(BinaryWriter out, long id, PublishReceipt receipt) {
         Optional<String> correlation = receipt.givenCorrelation();
         boolean kept = receipt.isKept();
@@ -166,12 +166,12 @@ public final class PublishForm {
     }
 
     /**
-     * One reply to requests to publish whose ids follow one another, as the ids of their messages
-     * do; none of them was given a correlation id.
+     * Writes one reply for a run of publications with consecutive request ids, consecutive message
+     * ids, and no correlation id of their own.
      *
-     * @param id of the first request
-     * @param receipt that of the first request
-     * @param count how many requests
+     * @param id the id of the first request
+     * @param receipt the receipt of the first request
+     * @param count the number of requests
      */
     public static void published(BinaryWriter out, long id, PublishReceipt receipt, int count) {
         out.begin(MessageType.PUBLISHED_RUN)
@@ -223,17 +223,17 @@ public final class PublishForm {
                 : receipt;
     }
 
-    /** A message of a subscription. */
+    /** Writes a message for one subscription. */
     public static void message(BinaryWriter out, String subscription, Message<?> message) {
         letter(out, MessageType.MESSAGE, List.of(subscription), new Letter.Of(message));
     }
 
-    /** A message of several subscriptions of one client. */
+    /** Writes a message for several subscriptions of one client. */
     public static void message(BinaryWriter out, List<String> subscriptions, Message<?> message) {
         letter(out, MessageType.MESSAGES, subscriptions, new Letter.Of(message));
     }
 
-    /** A letter to one subscription, or several of one client. */
+    /** Writes a message for one or more subscriptions of one client. */
     public static void letter(BinaryWriter out, List<String> subscriptions, Letter letter) {
         int type = subscriptions.size() == 1 ? MessageType.MESSAGE : MessageType.MESSAGES;
         letter(out, type, subscriptions, letter);
@@ -278,23 +278,23 @@ public final class PublishForm {
     }
 
     /**
-     * What came for a subscription.
+     * A message received for one subscription.
      *
-     * @param subscription its id
+     * @param subscription the subscription's id
      */
     public record Pushed(String subscription, Message<Payload> message) {}
 
     /**
-     * What came for one subscription or several.
+     * A message received for one or more subscriptions.
      *
      * @param subscriptions their ids
      */
     public record Shared(List<String> subscriptions, Message<Payload> message) {}
 
     /**
-     * Reads a message of a subscription, or of several.
+     * Reads a message for one or more subscriptions.
      *
-     * @param type which of both it is
+     * @param type {@link MessageType#MESSAGE} or {@link MessageType#MESSAGES}
      */
     public static Shared shared(BinaryReader in, int type) {
         int flags = in.octet();
@@ -351,7 +351,7 @@ public final class PublishForm {
             out.text(payload.contentType());
         }
         if (payload.holds(String.class)) {
-            // What most texts are, without the bytes of their own.
+            // Most strings can be written directly, without an intermediate array.
             String text = (String) payload.value().orElseThrow();
             if (out.plainJson(text)) {
                 return;

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is sent to queues, delivered and acknowledged, in its compact form.
+ * The binary form of sends, deliveries and acknowledgements of queues.
  *
  * <p><b>Threads.</b> Stateless.
  */
 public final class QueueForm {
 
-    /** How many deliveries one request acknowledges at most. */
+    /** The limit of deliveries that one request acknowledges. */
     public static final int MOST_ACKS = 1024;
 
     private static final int HAS_ID = 1;
@@ -40,8 +40,8 @@ public final class QueueForm {
     /**
      * A message for a queue.
      *
-     * @param message everything about it but its payload
-     * @param payload what it carries; of a message that was read its payload as well
+     * @param message the headers and options; after reading, the payload too
+     * @param payload the encoded payload
      */
     public record Addressed(String queue, QueueMessage message, Payload payload) {}
 
@@ -62,7 +62,7 @@ public final class QueueForm {
             int attempt,
             Instant timestamp) {}
 
-    /** Whether the compact form can say everything about a message. */
+    /** Returns whether the binary form can express all options of a message. */
     public static boolean fits(QueueMessage message) {
         return message.priority() == 0
                 && message.delay().isZero()
@@ -73,7 +73,7 @@ public final class QueueForm {
                 && message.requiredAcks() == 1;
     }
 
-    /** A request to send a message that {@link #fits}. */
+    /** Writes a request to send a message that {@link #fits}. */
     public static void send(BinaryWriter out, long id, Addressed addressed) {
         QueueMessage message = addressed.message();
         Payload content = addressed.payload();
@@ -98,7 +98,7 @@ public final class QueueForm {
     /**
      * Reads a request to send, after its id.
      *
-     * @throws io.mpreg.api.MpregRequestException if a payload of JSON is none
+     * @throws io.mpreg.api.MpregRequestException if a JSON payload is malformed
      */
     public static Addressed addressed(BinaryReader in) {
         int flags = in.octet();
@@ -130,7 +130,7 @@ public final class QueueForm {
                 payload);
     }
 
-    /** The reply to a request to send. */
+    /** Writes the reply to a request to send. */
     public static void sent(BinaryWriter out, long id, SendReceipt receipt) {
         boolean correlated = !receipt.correlationId().equals(receipt.messageId().toString());
         out.begin(MessageType.SENT)
@@ -155,7 +155,7 @@ public final class QueueForm {
         return new SendReceipt(id, correlation, (flags & IS_DUPLICATE) != 0, durability);
     }
 
-    /** A delivery. */
+    /** Writes a delivery. */
     public static void delivery(BinaryWriter out, Pushed pushed) {
         out.begin(MessageType.DELIVERY)
                 .octet(flags(pushed.topic(), pushed.headers(), pushed.payload()))
@@ -192,17 +192,20 @@ public final class QueueForm {
                 timestamp);
     }
 
-    /** A request to acknowledge a delivery; after its id there is only the delivery's. */
+    /** Writes an acknowledgement: the request id, then the delivery id. */
     public static void ack(BinaryWriter out, long id, String delivery) {
         out.begin(MessageType.ACK).number(id).text(delivery).end();
     }
 
-    /** The reply to it; after the id there is only how many deliveries were acknowledged. */
+    /**
+     * Writes the reply to an acknowledgement: the request id, then the number of acknowledged
+     * deliveries.
+     */
     public static void acked(BinaryWriter out, long id, long acknowledged) {
         out.begin(MessageType.ACKED).number(id).number(acknowledged).end();
     }
 
-    /** A request to acknowledge several deliveries. */
+    /** Writes a request to acknowledge several deliveries. */
     public static void acks(BinaryWriter out, long id, List<String> deliveries) {
         out.begin(MessageType.ACKS).number(id).number(deliveries.size());
         for (int i = 0; i < deliveries.size(); i++) {
@@ -212,9 +215,9 @@ public final class QueueForm {
     }
 
     /**
-     * Reads the deliveries that such a request is about, after its id.
+     * Reads the delivery ids of a batch of acknowledgements, after the request id.
      *
-     * @throws BinaryException also if they are more than {@link #MOST_ACKS}
+     * @throws BinaryException if it is malformed or has more than {@link #MOST_ACKS}
      */
     public static List<String> acknowledged(BinaryReader in) {
         int count = count(in);
@@ -226,9 +229,9 @@ public final class QueueForm {
     }
 
     /**
-     * The reply to it.
+     * Writes the reply to a batch of acknowledgements.
      *
-     * @param failed those that were not acknowledged, by their places in the request
+     * @param failed the positions of the deliveries that were not acknowledged
      */
     public static void allAcked(BinaryWriter out, long id, BitSet failed) {
         out.begin(MessageType.ALL_ACKED).number(id).number(failed.cardinality());
@@ -238,7 +241,7 @@ public final class QueueForm {
         out.end();
     }
 
-    /** Reads which were not acknowledged, after the id. */
+    /** Reads the positions of the unacknowledged deliveries, after the request id. */
     public static BitSet notAcked(BinaryReader in) {
         BitSet failed = new BitSet();
         for (int left = count(in); left > 0; left--) {

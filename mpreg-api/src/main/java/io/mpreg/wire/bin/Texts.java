@@ -7,10 +7,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts that came lately over a connection: one that comes again is not made again.
+ * A cache of the strings recently received on a connection, which saves decoding them again.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; two texts may fall on one place, then
- * they take turns.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Strings with the same slot evict each
+ * other.
  */
 public final class Texts {
 
@@ -20,12 +20,12 @@ public final class Texts {
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    // Immutable each, so that the places need no order.
+    // Entries are immutable, so the slots need no synchronization.
     private final @Nullable Known[] known = new Known[PLACES];
 
     private record Known(byte[] utf8, String text) {}
 
-    /** The text that some bytes of an array are in UTF-8. */
+    /** Decodes a range of an array as UTF-8. */
     String of(byte[] array, int from, int length) {
         if (length > LONGEST) {
             return BinaryReader.text(array, from, length);

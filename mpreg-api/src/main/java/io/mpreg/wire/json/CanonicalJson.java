@@ -10,9 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One text for all values of JSON that say the same, whichever language wrote them: a number has
- * its digits and nothing else (1, 1.0 and 1e0 are {@code 1}, and zero has no sign), and the fields
- * of an object are in the order of their names.
+ * Gives equal JSON values the same text, whichever language wrote them. Numbers are normalized (1,
+ * 1.0 and 1e0 become {@code 1}, and zero has no sign), and fields are sorted by name.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -24,17 +23,19 @@ public final class CanonicalJson {
     private CanonicalJson() {}
 
     /**
-     * The text of a value.
+     * Returns the canonical text of a value.
      *
      * @param json the value
-     * @return the same array if it is that text already
-     * @throws JsonException if it is no JSON
+     * @return the same array if it is canonical already
+     * @throws JsonException if it is not JSON
      */
     public static byte[] of(byte[] json) {
         return isPlain(json) ? json : Json.write(form(Json.parse(json)));
     }
 
-    /* Nothing in it could be written in another way. */
+    /*
+     * Returns whether the value has only one possible spelling.
+     */
     private static boolean isPlain(byte[] json) {
         boolean quoted = false;
         for (int i = 0; i < json.length; i++) {

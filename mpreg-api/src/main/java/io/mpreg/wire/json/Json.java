@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
 
-    /** How deep the arrays and objects of a value may be nested. */
+    /** The nesting limit of arrays and objects in a value. */
     public static final int MAX_DEPTH = 64;
 
-    /** How many characters a number may have. */
+    /** The length limit of a number, in characters. */
     public static final int MAX_DIGITS = 2_500;
 
-    /** How far from zero the exponent of a number may be. */
+    /** The limit of an exponent's magnitude. */
     public static final int MAX_EXPONENT = 9_999;
 
-    /** How deep a value may stand in a message. */
+    /** The levels of nesting that a message may add around a value. */
     private static final int AROUND = 32;
 
     private Json() {}
@@ -43,7 +43,7 @@ public final class Json {
     }
 
     /**
-     * Reads a message, or an array of them: values in it may be as deep as values of their own.
+     * Reads a message or an array of messages. The values inside may use the full nesting limit.
      *
      * @throws JsonException if the text is anything else
      */
@@ -52,19 +52,18 @@ public final class Json {
     }
 
     /**
-     * Reads one object, or an array of objects, that fills the whole text; the values of some
-     * fields of these objects are kept as text, as {@link RawJson}. They are checked, and may be as
-     * deep as a value of their own.
+     * Reads one object or an array of objects, and keeps some fields as {@link RawJson}. These
+     * fields are validated and may use the full nesting limit.
      *
      * @param raw the names of these fields
-     * @throws JsonException if the text is no JSON
+     * @throws JsonException if the text is not JSON
      */
     public static @Nullable Object parse(byte[] utf8, Set<String> raw) {
         return new JsonReader(utf8, MAX_DEPTH, raw).document();
     }
 
     /**
-     * Checks that a text is one value, and makes nothing of it.
+     * Checks that a text is one value, without building a tree.
      *
      * @throws JsonException if it is not
      */
@@ -73,18 +72,18 @@ public final class Json {
     }
 
     /**
-     * The UTF-8 of a text that is the same between the quotes of a string.
+     * Returns the UTF-8 of a string that needs no escapes in JSON.
      *
-     * @return null if it is not, or if it takes a closer look to see that it is
+     * @return null if a quick check cannot rule out escapes
      */
     public static byte @Nullable [] plain(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        // A question mark may stand for half a character, which JSON can name and UTF-8 cannot.
+        // A question mark may stand for a lone surrogate, which JSON has to escape.
         return utf8.length == text.length() && PlainText.isAll(utf8) ? utf8 : null;
     }
 
     /**
-     * The items of an array, each as text.
+     * Returns the items of an array, each as text.
      *
      * @throws JsonException if the value is anything else
      */
@@ -93,7 +92,7 @@ public final class Json {
     }
 
     /**
-     * The fields of an object, each as text, in their order.
+     * Returns the fields of an object, each as text, in their order.
      *
      * @throws JsonException if the value is anything else
      */
@@ -104,8 +103,8 @@ public final class Json {
     /**
      * Checks that a text is one value of a shape.
      *
-     * @return the text, in which some numbers may be written otherwise
-     * @throws JsonException if it is not; it names the part that does not fit
+     * @return the text, in which numbers may have been rewritten
+     * @throws JsonException naming the part that does not fit
      */
     public static byte[] fitted(byte[] utf8, JsonShape shape) {
         return new JsonFitting(utf8).of(shape);

@@ -1,10 +1,10 @@
 package io.mpreg.wire.json;
 
 /**
- * The text is not JSON, or not the value that it should be; the message says where and why.
+ * Malformed JSON, or a value of the wrong shape. The message gives the place and the reason.
  *
- * <p>The place is the path to the part that is to blame, such as {@code lines[3].count}; empty for
- * the whole value.
+ * <p>The place is the path to the invalid part, such as {@code lines[3].count}; it is empty for the
+ * whole value.
  */
 public final class JsonException extends RuntimeException {
 
@@ -23,23 +23,23 @@ public final class JsonException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** The path to the part that is to blame. */
+    /** Returns the path to the invalid part. */
     public String place() {
         return place;
     }
 
-    /** The message without the place. */
+    /** Returns the message without the place. */
     public String reason() {
         return reason;
     }
 
-    /** This failure as that of the object that has the value in a field. */
+    /** Returns this failure with a field name prepended to its path. */
     public JsonException in(String field) {
         String dot = place.isEmpty() || place.charAt(0) == '[' ? "" : ".";
         return new JsonException(field + dot + place, reason);
     }
 
-    /** This failure as that of the array that has the value as an item. */
+    /** Returns this failure with an array index prepended to its path. */
     public JsonException in(int index) {
         return in("[" + index + "]");
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The messages of a frame that cannot be read as a whole: one that is nested too deep or broken
- * does not take those beside it along. Looks at quotes, brackets and commas only, so that it finds
- * the id of a message that is no JSON.
+ * Splits an unreadable frame into its messages, so that one malformed message does not fail the
+ * others. It looks only at quotes, brackets and commas, and so finds the id even of a malformed
+ * message.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -16,7 +16,7 @@ public final class JsonPieces {
 
     private JsonPieces() {}
 
-    /** The items of an array, each as text; the whole text if it is none. */
+    /** Returns the text of each item of an array, or the whole text if it is not an array. */
     public static List<byte[]> of(byte[] frame) {
         int at = behindSpace(frame, 0);
         if (at == frame.length || frame[at] != '[') {
@@ -45,7 +45,7 @@ public final class JsonPieces {
         return pieces;
     }
 
-    /** The text in a field of an object, if it can be read. */
+    /** Returns the text in a field of an object, if it can be read. */
     public static Optional<String> text(byte[] object, String field) {
         int depth = 0;
         for (int at = 0; at < object.length; at++) {

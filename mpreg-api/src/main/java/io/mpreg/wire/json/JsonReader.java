@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A recursive-descent reader over UTF-8 bytes. <b>Not</b> safe for use by several threads. */
+/** A recursive-descent reader over UTF-8 bytes. Not thread-safe. */
 class JsonReader extends JsonScanner {
 
-    /** Whole numbers of fewer digits are in range, those of so many may be. */
+    /** Integers with fewer digits always fit a long; with this many they may. */
     private static final int LONGEST_LONG = 19;
 
     private final Set<String> raw;
@@ -24,6 +24,8 @@ class JsonReader extends JsonScanner {
     }
 
     /**
+     * Creates a reader.
+     *
      * @param raw the fields of the outermost objects whose values are kept as text
      */
     JsonReader(byte[] in, int deepest, Set<String> raw) {
@@ -39,7 +41,7 @@ class JsonReader extends JsonScanner {
         return value;
     }
 
-    /** The items of an array that fills the whole text, each as text. */
+    /** Returns the items of an array that fills the whole text, each as text. */
     final List<RawJson> items() {
         List<RawJson> items = new ArrayList<>();
         skipSpace();
@@ -55,7 +57,7 @@ class JsonReader extends JsonScanner {
         return items;
     }
 
-    /** The fields of an object that fills the whole text, each as text. */
+    /** Returns the fields of an object that fills the whole text, each as text. */
     final Map<String, RawJson> fields() {
         Map<String, RawJson> fields = new LinkedHashMap<>();
         skipSpace();
@@ -72,7 +74,7 @@ class JsonReader extends JsonScanner {
         return fields;
     }
 
-    /** A value of any depth of its own as text. */
+    /** Reads a value as text. Its nesting is counted from here. */
     private RawJson slice() {
         int outer = depth;
         depth = 0;
@@ -165,7 +167,7 @@ class JsonReader extends JsonScanner {
             plain();
         }
         if (!raw.isEmpty() && Utf8.hasHalf(text)) {
-            // A value is passed on as it is written; a name or an id must be sayable in UTF-8.
+            // Payloads pass through unchanged, but a name or id must be encodable in UTF-8.
             throw new JsonException("a text has half a character, at byte " + at);
         }
         return text.toString();
@@ -183,7 +185,7 @@ class JsonReader extends JsonScanner {
             try {
                 return Long.valueOf(text);
             } catch (NumberFormatException e) {
-                // One of those that are beyond the range.
+                // The number does not fit a long.
                 return new BigDecimal(text);
             }
         }

@@ -2,10 +2,7 @@ package io.mpreg.wire.json;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Steps over the parts of a JSON text in UTF-8, and refuses whatever is none. <b>Not</b> safe for
- * use by several threads.
- */
+/** Scans and validates JSON in UTF-8. Not thread-safe. */
 class JsonScanner {
 
     final byte[] in;
@@ -15,7 +12,9 @@ class JsonScanner {
     int depth;
 
     /**
-     * @param deepest how deep arrays and objects may be nested
+     * Creates a scanner.
+     *
+     * @param deepest the nesting limit of arrays and objects
      */
     JsonScanner(byte[] in, int deepest) {
         this.in = in;
@@ -23,7 +22,7 @@ class JsonScanner {
         this.deepest = deepest;
     }
 
-    /** Steps over one value that fills the whole text. */
+    /** Skips one value that fills the whole text. */
     final void check() {
         skip();
         finish();
@@ -36,7 +35,7 @@ class JsonScanner {
         }
     }
 
-    /** Steps over a value. */
+    /** Skips a value. */
     final void skip() {
         skipSpace();
         if (at >= end) {
@@ -68,7 +67,7 @@ class JsonScanner {
         depth--;
     }
 
-    /** Steps into an array or object; true if it is empty, and over then. */
+    /** Enters an array or object. Returns true, after skipping its end, if it is empty. */
     final boolean begin(char last) {
         if (++depth > deepest) {
             throw new JsonException("it is nested deeper than " + deepest);
@@ -83,7 +82,7 @@ class JsonScanner {
         return false;
     }
 
-    /** Steps over the comma before the next item, or over the end. */
+    /** Skips the comma before the next item, or over the end. */
     final boolean goesOn(char last) {
         skipSpace();
         int next = peek();
@@ -97,7 +96,7 @@ class JsonScanner {
         return next == ',';
     }
 
-    /** Steps to the quote before a name. */
+    /** Advances to the quote before a name. */
     final void quote() {
         skipSpace();
         if (peek() != '"') {
@@ -122,7 +121,7 @@ class JsonScanner {
         at++;
     }
 
-    /** Steps to the next quote or backslash of a string. */
+    /** Advances to the next quote or backslash of a string. */
     final int plain() {
         while (true) {
             at = PlainText.skip(in, at, end);
@@ -144,7 +143,7 @@ class JsonScanner {
         }
     }
 
-    /** Reads what follows a backslash. */
+    /** Reads an escape sequence, after its backslash. */
     final char escape() {
         int kind = peek();
         at++;
@@ -180,7 +179,7 @@ class JsonScanner {
         }
     }
 
-    /** Steps over a number; whether it is a whole one without exponent. */
+    /** Skips a number and returns whether it is an integer without exponent. */
     final boolean scanNumber() {
         int start = at;
         if (peek() == '-') {
@@ -202,7 +201,7 @@ class JsonScanner {
             exponent();
         }
         if (at - start > Json.MAX_DIGITS) {
-            // To convert it takes a time that grows with the square of its length.
+            // Conversion takes quadratic time in the number's length.
             throw new JsonException(
                     "a number has more than " + Json.MAX_DIGITS + " characters, at byte " + start);
         }
@@ -221,7 +220,7 @@ class JsonScanner {
             value = Math.min(Json.MAX_EXPONENT + 1, value * 10 + in[i] - '0');
         }
         if (value > Json.MAX_EXPONENT) {
-            // A few characters would become as many digits.
+            // A short exponent could expand to a huge number of digits.
             throw new JsonException(
                     "the exponent of a number stands for more than "
                             + Json.MAX_EXPONENT

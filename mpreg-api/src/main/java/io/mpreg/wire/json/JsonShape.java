@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
  */
 public interface JsonShape {
 
-    /** The shape of a field, if the value is an object; null for any. */
+    /** Returns the shape of a field, if the value is an object; null for any. */
     default @Nullable JsonShape field(String name) {
         return null;
     }
 
-    /** The shape of the items, if the value is an array; null for any. */
+    /** Returns the shape of the items, if the value is an array; null for any. */
     default @Nullable JsonShape item() {
         return null;
     }
 
     /**
-     * Checks a value that is neither.
+     * Checks a scalar.
      *
      * @param value a {@code String}, {@code Boolean}, {@code Long}, {@code BigDecimal} or null
-     * @return the text to put in its place; null if it stays
+     * @return the replacement text, or null to keep the value
      * @throws JsonException if it does not fit
      */
     default @Nullable String scalar(@Nullable Object value) {

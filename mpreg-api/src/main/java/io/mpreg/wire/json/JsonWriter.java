@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Writes JSON into a buffer that grows. An object is written with {@link #begin}, any number of
  * {@link #field}s and {@link #end}; the rest is {@link #value}.
  *
- * <p><b>Not</b> safe for use by several threads.
+ * <p>Not thread-safe.
  */
 public final class JsonWriter {
 
@@ -21,32 +21,32 @@ public final class JsonWriter {
     private int at;
     private boolean first;
 
-    /** A writer with room for 256 bytes, to begin with. */
+    /** Creates a writer with an initial capacity of 256 bytes. */
     public JsonWriter() {
         this(256);
     }
 
-    /** A writer with room for so many bytes, to begin with. */
+    /** Creates a writer with the given initial capacity in bytes. */
     public JsonWriter(int room) {
         out = new byte[Math.max(16, room)];
     }
 
-    /** How many bytes there are. */
+    /** Returns the number of bytes written. */
     public int size() {
         return at;
     }
 
-    /** A copy of what was written. */
+    /** Returns a copy of the output. */
     public byte[] toBytes() {
         return Arrays.copyOf(out, at);
     }
 
-    /** A copy of a part of what was written. */
+    /** Returns a copy of a range of the output. */
     public byte[] toBytes(int from, int to) {
         return Arrays.copyOfRange(out, from, to);
     }
 
-    /** Forgets what was written after there were so many bytes. */
+    /** Truncates the output to the given size. */
     public void cut(int size) {
         at = size;
     }
@@ -65,7 +65,7 @@ public final class JsonWriter {
         return this;
     }
 
-    /** A field of the object that was begun. */
+    /** Writes a field of the current object. */
     public JsonWriter field(String name, @Nullable Object value) {
         if (!first) {
             put(',');
@@ -78,12 +78,12 @@ public final class JsonWriter {
         return this;
     }
 
-    /** Bytes as they stand. */
+    /** Writes bytes unchanged. */
     public JsonWriter raw(byte[] bytes) {
         return raw(bytes, 0, bytes.length);
     }
 
-    /** Bytes as they stand. */
+    /** Writes bytes unchanged. */
     public JsonWriter raw(byte[] bytes, int from, int count) {
         ensure(count);
         System.arraycopy(bytes, from, out, at, count);
@@ -91,16 +91,16 @@ public final class JsonWriter {
         return this;
     }
 
-    /** One character of ASCII as it stands. */
+    /** Writes one ASCII character unchanged. */
     public JsonWriter raw(char ascii) {
         put(ascii);
         return this;
     }
 
     /**
-     * A value.
+     * Writes a value.
      *
-     * @throws JsonException for a number that JSON does not have
+     * @throws JsonException for a number that JSON cannot represent
      */
     public JsonWriter value(@Nullable Object value) {
         if (value == null) {
@@ -116,7 +116,7 @@ public final class JsonWriter {
         } else if (value instanceof Iterable<?> items) {
             array(items);
         } else if (value instanceof Double || value instanceof Float) {
-            // As a double, a float has the digits of another number.
+            // Widening a float to a double would change its digits.
             floating(((Number) value).doubleValue(), value.toString());
         } else if (value instanceof Number || value instanceof Boolean) {
             plain(value.toString());
@@ -196,7 +196,9 @@ public final class JsonWriter {
         put('"');
     }
 
-    /* The rest of a string from the first character on that is not simply a byte. */
+    /*
+     * Writes the rest of a string, from the first character that needs more than one byte.
+     */
     private void others(String text, int from) {
         for (int i = from; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -225,7 +227,9 @@ public final class JsonWriter {
         }
     }
 
-    /* A surrogate without the other one: JSON can name it, UTF-8 cannot. */
+    /*
+     * Escapes a lone surrogate, which UTF-8 cannot encode.
+     */
     private void half(char c) {
         plain("\\u");
         for (int shift = 12; shift >= 0; shift -= 4) {

@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Steps over what stands in a string of JSON as it is, eight bytes at a time. */
+/** Scans JSON strings for special characters, eight bytes at a time. */
 final class PlainText {
 
     private static final VarHandle LONGS =
@@ -16,8 +16,8 @@ final class PlainText {
     private PlainText() {}
 
     /**
-     * Where the first byte stands, from one on, that may be a quote, a backslash, a control
-     * character or a part of a character that is not of ASCII.
+     * Returns the index of the first byte that may be a quote, a backslash, a control character or
+     * non-ASCII.
      */
     static int skip(byte[] utf8, int from, int to) {
         int at = from;
@@ -30,7 +30,7 @@ final class PlainText {
         return at;
     }
 
-    /** Whether there is a question mark. */
+    /** Returns whether there is a question mark. */
     static boolean hasQuestionMark(byte[] utf8) {
         int at = 0;
         for (; at + Long.BYTES <= utf8.length; at += Long.BYTES) {
@@ -47,7 +47,7 @@ final class PlainText {
         return false;
     }
 
-    /** Whether there is no quote, backslash, control character or question mark. */
+    /** Returns whether there is no quote, backslash, control character or question mark. */
     static boolean isAll(byte[] utf8) {
         int at = 0;
         for (; at + Long.BYTES <= utf8.length; at += Long.BYTES) {
@@ -72,11 +72,13 @@ final class PlainText {
         return ((word | word - ' ' * ONES | quote - ONES | slash - ONES) & TOPS) != 0;
     }
 
-    /* The top bits of quotes, backslashes and control characters, and perhaps of some behind them. */
+    /*
+     * Sets the top bits of quotes, backslashes and control characters; later bytes may be false positives.
+     */
     private static long special(long word) {
         long quote = word ^ '"' * ONES;
         long slash = word ^ '\\' * ONES;
-        // Most words are of ASCII, and have none: then nothing is below what it is compared to.
+        // Fast path: in plain ASCII none of the subtractions borrows.
         if (((word | word - ' ' * ONES | quote - ONES | slash - ONES) & TOPS) == 0) {
             return 0;
         }

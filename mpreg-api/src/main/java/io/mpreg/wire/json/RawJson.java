@@ -3,7 +3,7 @@ package io.mpreg.wire.json;
 import java.util.Objects;
 
 /**
- * A JSON value that is already text, to be written as it stands.
+ * A JSON value that is already text, to be written unchanged.
  *
  * @param utf8 exactly one valid JSON value; not to be changed afterwards
  */

@@ -8,10 +8,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers, truth values and characters of Java for scalars of JSON. Nothing is cut or wrapped: what
- * is out of range, or has a fraction where the type has none, is refused; {@code 3.0} is an {@code
- * int}. Floating types take the nearest number that they have. Numbers and truth values may stand
- * in quotes.
+ * Converts JSON scalars to Java numbers, booleans and characters. A value that is out of range, or
+ * has a fraction where the type allows none, is refused; {@code 3.0} is an {@code int}. Floating
+ * types round to the nearest value. Numbers and booleans may be quoted.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -41,12 +40,12 @@ public final class Scalars {
                     BigDecimal.class, number -> number,
                     BigInteger.class, BigDecimal::toBigIntegerExact);
 
-    /** What is no number of JSON but has a text that programs exchange. */
+    /** Floating values that JSON lacks and programs exchange as strings. */
     private static final Set<String> BEYOND = Set.of("NaN", "Infinity", "-Infinity");
 
     private Scalars() {}
 
-    /** Whether this class makes values of a type. */
+    /** Returns whether this class supports a type. */
     public static boolean has(Class<?> type) {
         return PRIMITIVES.containsKey(type)
                 || NUMBERS.containsKey(type)
@@ -54,7 +53,7 @@ public final class Scalars {
                 || type == char.class;
     }
 
-    /** What a field of a type has that is absent; null if that is none of its values. */
+    /** Returns the default for an absent field of a type, or null if the type has none. */
     public static @Nullable Object absent(Class<?> type) {
         if (!type.isPrimitive()) {
             return null;
@@ -63,10 +62,10 @@ public final class Scalars {
     }
 
     /**
-     * The value for a scalar of a JSON tree.
+     * Converts a scalar of a JSON tree.
      *
-     * @param type one that it {@link #has}
-     * @throws JsonException if the scalar is none
+     * @param type a type that {@link #has} accepts
+     * @throws JsonException if the scalar does not fit the type
      */
     public static Object of(Object scalar, Class<?> type) {
         Class<?> wanted = PRIMITIVES.getOrDefault(type, type);
@@ -114,7 +113,9 @@ public final class Scalars {
         }
     }
 
-    /* Quotes do not allow for longer numbers. */
+    /*
+     * The length limit applies to quoted numbers too.
+     */
     private static BigDecimal decimal(String text, Class<?> type) {
         if (text.length() <= Json.MAX_DIGITS) {
             try {

@@ -3,8 +3,7 @@ package io.mpreg.wire.json;
 import java.nio.charset.StandardCharsets;
 
 /**
- * UTF-8 as RFC 3629 has it. The JDK puts another character in the place of what is none, in both
- * directions, without a word.
+ * Strict UTF-8 (RFC 3629). The JDK silently replaces malformed input, in both directions.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -15,14 +14,13 @@ public final class Utf8 {
     private Utf8() {}
 
     /**
-     * Whether a text, which the JDK has made of some bytes of an array, is what they say: it puts a
-     * sign of its own in the place of what is none.
+     * Returns whether the JDK decoded the bytes to this string without replacing malformed input.
      */
     public static boolean isRead(String text, byte[] bytes, int from, int length) {
         return text.indexOf(LOST) < 0 || isValid(bytes, from, from + length);
     }
 
-    /** Whether some bytes of an array are UTF-8. */
+    /** Returns whether a range of an array is valid UTF-8. */
     public static boolean isValid(byte[] bytes, int from, int to) {
         int at = from;
         while (at >= 0 && at < to) {
@@ -32,8 +30,8 @@ public final class Utf8 {
     }
 
     /**
-     * Where the character behind the one at a place begins, which is not of ASCII; -1 if there is
-     * none at that place.
+     * Returns the index after the multi-byte character at the given index, or -1 if it is
+     * malformed.
      */
     static int next(byte[] bytes, int at, int to) {
         int first = bytes[at] & 0xFF;
@@ -42,7 +40,7 @@ public final class Utf8 {
             return -1;
         }
         int second = bytes[at + 1] & 0xFF;
-        // Shorter forms exist for some, others are halves of characters or beyond the last one.
+        // Excludes overlong forms, surrogates, and values above U+10FFFF.
         int least = first == 0xE0 ? 0xA0 : first == 0xF0 ? 0x90 : 0x80;
         int most = first == 0xED ? 0x9F : first == 0xF4 ? 0x8F : 0xBF;
         if (second < least || second > most) {
@@ -56,10 +54,7 @@ public final class Utf8 {
         return at + more + 1;
     }
 
-    /**
-     * Whether a text has half a character: a surrogate without the other one, which UTF-8 cannot
-     * say.
-     */
+    /** Returns whether a string has a lone surrogate, which UTF-8 cannot encode. */
     public static boolean hasHalf(CharSequence text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -75,14 +70,14 @@ public final class Utf8 {
     }
 
     /**
-     * Whether UTF-8 says all of a text, which the JDK has converted: it writes a question mark for
-     * half a character.
+     * Returns whether the JDK encoded a string without replacing a lone surrogate by a question
+     * mark.
      */
     public static boolean isWhole(String text, byte[] utf8) {
         return !PlainText.hasQuestionMark(utf8) || !hasHalf(text);
     }
 
-    /** A text for people: it has the sign for what is lost where it has half a character. */
+    /** Replaces lone surrogates by the replacement character, for display. */
     public static String legible(String text) {
         StringBuilder whole = new StringBuilder(text.length());
         text.codePoints()
@@ -91,7 +86,7 @@ public final class Utf8 {
         return whole.toString();
     }
 
-    /** A JSON text as UTF-8; halves of characters are escaped. */
+    /** Encodes a JSON text as UTF-8, escaping lone surrogates. */
     public static byte[] ofJson(String json) {
         byte[] utf8 = json.getBytes(StandardCharsets.UTF_8);
         if (isWhole(json, utf8)) {

@@ -1,6 +1,6 @@
 /**
- * JSON as a tree of JDK values, read from and written to UTF-8. Shared by client and server; not
- * for applications.
+ * JSON as a tree of JDK values, read from and written to UTF-8. Client and node use it;
+ * applications do not. Start at {@link io.mpreg.wire.json.Json}.
  */
 @NullMarked
 package io.mpreg.wire.json;

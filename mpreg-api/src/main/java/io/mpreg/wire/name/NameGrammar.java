@@ -70,7 +70,7 @@ public final class NameGrammar {
         }
     }
 
-    /** Whether a text can be the name of a region. */
+    /** Returns whether a text can be the name of a region. */
     public static boolean isRegion(String name) {
         if (name.isEmpty() || name.length() > LONGEST_REGION) {
             return false;

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class TopicGrammar {
 
-    /** How many segments a topic or a pattern may have. */
+    /** The limit of segments in a topic or pattern. */
     public static final int MAX_SEGMENTS = 32;
 
     private static final int MAX_BYTES = 1024;
@@ -26,18 +26,18 @@ public final class TopicGrammar {
     private TopicGrammar() {}
 
     /**
-     * How many segments a topic has.
+     * Validates a topic and returns its number of segments.
      *
-     * @throws MpregRequestException naming the segment and the reason if it is none
+     * @throws MpregRequestException naming the invalid segment and the reason
      */
     public static int checkTopic(String text) {
         return check("topic", text, false);
     }
 
     /**
-     * How many segments a pattern has.
+     * Validates a pattern and returns its number of segments.
      *
-     * @throws MpregRequestException naming the segment and the reason if it is none
+     * @throws MpregRequestException naming the invalid segment and the reason
      */
     public static int checkPattern(String text) {
         return check("pattern", text, true);
@@ -48,7 +48,10 @@ public final class TopicGrammar {
         return plain > 0 ? plain : checkAll(field, text, wildcards);
     }
 
-    /** How many segments a short topic of plain letters has; 0 if it needs a closer look. */
+    /**
+     * Fast path: returns the number of segments of a short, plain topic, or 0 if the full check is
+     * needed.
+     */
     private static int plain(String text) {
         int length = text.length();
         if (length > MAX_BYTES) {
@@ -122,12 +125,12 @@ public final class TopicGrammar {
         }
     }
 
-    /** Whether a character may stand in a segment. */
+    /** Returns whether a character may stand in a segment. */
     public static boolean allowed(int codePoint) {
         return Character.isLetterOrDigit(codePoint) || "_-:/@%+=".indexOf(codePoint) >= 0;
     }
 
-    /** One if the two characters there are a letter or digit. */
+    /** Checks that a surrogate pair is a letter or digit, and returns 1 for its extra char. */
     private static int checkPair(String text, int at, int to, int number, String field) {
         int codePoint = text.codePointAt(at);
         if (at + 1 >= to || Character.charCount(codePoint) != 2 || !allowed(codePoint)) {

@@ -6,9 +6,9 @@ import io.mpreg.api.MpregRequestException;
 public record Version(int major, int minor, int patch) implements Comparable<Version> {
 
     /**
-     * Reads {@code 1}, {@code 1.2} or {@code v1.2.3}.
+     * Parses {@code 1}, {@code 1.2} or {@code v1.2.3}.
      *
-     * @param field what is named in the error
+     * @param field the field name for the error text
      * @throws MpregRequestException if the text is anything else
      */
     public static Version parse(String field, String text) {

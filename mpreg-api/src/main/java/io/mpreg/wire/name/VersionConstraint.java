@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Which versions fit: all of a list of comparisons hold.
+ * A list of comparisons that a version must all satisfy.
  *
- * @param text as the caller wrote it
- * @param bounds the comparisons; none admits everything
+ * @param text the constraint as the caller wrote it
+ * @param bounds the comparisons; an empty list admits every version
  */
 public record VersionConstraint(String text, List<Bound> bounds) {
 
@@ -21,10 +21,9 @@ public record VersionConstraint(String text, List<Bound> bounds) {
     }
 
     /**
-     * Reads comparisons that are separated by commas; a version without an operator means exactly
-     * that one.
+     * Parses comma-separated comparisons. A version without an operator must match exactly.
      *
-     * @param field what is named in the error
+     * @param field the field name for the error text
      * @throws MpregRequestException if the text is anything else
      */
     public static VersionConstraint parse(String field, String text) {
@@ -38,7 +37,7 @@ public record VersionConstraint(String text, List<Bound> bounds) {
         return new VersionConstraint(text, bounds);
     }
 
-    /** Whether a version fits. */
+    /** Returns whether a version fits. */
     public boolean admits(Version version) {
         for (Bound bound : bounds) {
             if (!bound.operator.accepts.test(version.compareTo(bound.version))) {
@@ -65,7 +64,7 @@ public record VersionConstraint(String text, List<Bound> bounds) {
         }
     }
 
-    /** A comparison's sign; those that begin another one come after it. */
+    /** A comparison operator. An operator that is a prefix of another is listed after it. */
     public enum Operator {
         AT_LEAST(">=", c -> c >= 0),
         AT_MOST("<=", c -> c <= 0),

@@ -1,6 +1,7 @@
 /**
- * The grammars of names that clients give: topics, patterns, queues, regions, versions. A node
- * checks what it gets with them, and the injected client what annotations say.
+ * The grammars of topics, patterns, queue names, region names and versions. The node validates
+ * requests with them, and the CDI integration validates annotations. Start at {@link
+ * io.mpreg.wire.name.TopicGrammar}.
  */
 @NullMarked
 package io.mpreg.wire.name;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class FrameDispatcherTest {
 
-    /** What came for each subscription, in order; {@code ping} stands for another push. */
+    /** The messages of each subscription, in order; {@code ping} stands for another push. */
     private static final class Noted implements PushHandler {
         private final Map<String, List<Long>> came = new TreeMap<>();
         private int calls;

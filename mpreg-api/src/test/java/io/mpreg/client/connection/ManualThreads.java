@@ -42,12 +42,12 @@ final class ManualThreads implements ClientThreads {
         millis = end;
     }
 
-    /** Moves the time on, and runs nothing, as on a machine that is held up. */
+    /** Advances the clock without running timers, as on a stalled machine. */
     void hang(Duration time) {
         millis += time.toMillis();
     }
 
-    /** How much is to be run later. */
+    /** Returns the number of scheduled timers. */
     int waiting() {
         return tasks.size();
     }

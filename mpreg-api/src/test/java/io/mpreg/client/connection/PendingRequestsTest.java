@@ -33,7 +33,7 @@ class PendingRequestsTest {
 
         @Override
         public void finish() {
-            // Nobody looks.
+            // Not needed by these tests.
         }
 
         @Override

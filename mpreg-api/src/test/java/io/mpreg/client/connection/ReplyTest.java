@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplyTest {
 
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
 
     private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>();
     private final Connection connection = new Connection(new Nowhere(), settings(), threads());
@@ -88,9 +88,9 @@ class ReplyTest {
         return new Fields(Map.of("v", text));
     }
 
-    /** A thread that waits for a reply, once it does. */
+    /** Starts a thread and returns once it waits for the reply. */
     private static FutureTask<String> waiting(Reply.Mapped<String> reply) throws Exception {
-        FutureTask<String> task = new FutureTask<>(() -> reply.get(PATIENCE_S, TimeUnit.SECONDS));
+        FutureTask<String> task = new FutureTask<>(() -> reply.get(TIMEOUT_S, TimeUnit.SECONDS));
         Thread thread = new Thread(task);
         thread.start();
         while (thread.getState() != Thread.State.TIMED_WAITING) {
@@ -114,7 +114,7 @@ class ReplyTest {
         Reply.Mapped<String> reply = reply();
         FutureTask<String> waiting = waiting(reply);
         assertThat(reply.arrived(value("x"))).isTrue();
-        assertThat(waiting.get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("x");
+        assertThat(waiting.get(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("x");
         assertThat(callbacks).isEmpty();
     }
 
@@ -126,7 +126,7 @@ class ReplyTest {
                 first.thenApply(
                         v -> {
                             try {
-                                return v + second.get(PATIENCE_S, TimeUnit.SECONDS);
+                                return v + second.get(TIMEOUT_S, TimeUnit.SECONDS);
                             } catch (InterruptedException
                                     | ExecutionException
                                     | TimeoutException e) {
@@ -148,8 +148,8 @@ class ReplyTest {
         FutureTask<String> first = waiting(reply);
         FutureTask<String> second = waiting(reply);
         assertThat(reply.arrived(value("x"))).isTrue();
-        assertThat(first.get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("x");
-        assertThat(second.get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("x");
+        assertThat(first.get(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("x");
+        assertThat(second.get(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("x");
     }
 
     @Test
@@ -158,7 +158,7 @@ class ReplyTest {
         Reply.Mapped<String> waitedFor = reply();
         FutureTask<String> waiting = waiting(waitedFor);
         waitedFor.failed(failure);
-        assertThatThrownBy(() -> waiting.get(PATIENCE_S, TimeUnit.SECONDS)).hasRootCause(failure);
+        assertThatThrownBy(() -> waiting.get(TIMEOUT_S, TimeUnit.SECONDS)).hasRootCause(failure);
         Reply.Mapped<String> shown = reply();
         shown.failed(failure);
         assertThat(shown).isNotDone();
@@ -189,7 +189,7 @@ class ReplyTest {
         Reply.Mapped<String> reply = reply();
         FutureTask<String> waiting = waiting(reply);
         reply.cancel(false);
-        assertThatThrownBy(() -> waiting.get(PATIENCE_S, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> waiting.get(TIMEOUT_S, TimeUnit.SECONDS))
                 .hasCauseInstanceOf(java.util.concurrent.CancellationException.class);
     }
 

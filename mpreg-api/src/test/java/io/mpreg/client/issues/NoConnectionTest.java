@@ -27,13 +27,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever kept a client from its node, it asked whether the node was running; and a time-out
- * without end ended at once.
+ * Every failure to connect was reported as "is the node running?", and an infinite timeout expired
+ * at once.
  */
 class NoConnectionTest {
 
     private static final Duration SHORT = Duration.ofMillis(300);
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
 
     @Test
     void saysThatNothingListens() throws Exception {
@@ -105,7 +105,7 @@ class NoConnectionTest {
             answer(server);
             Fields submitted = answer(server);
             assertThat(submitted.whole("timeoutMs")).isGreaterThan(Duration.ofDays(365).toMillis());
-            assertThat(result.get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo("r");
+            assertThat(result.get(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("r");
             assertThat(called).isNotDone();
         }
     }

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a listener, consumer or function sent while it worked began a new timeline, because the
- * client did not send the correlation id under which it worked.
+ * Requests of a listener, consumer or function began a new timeline, because the client did not
+ * send the current correlation id.
  */
 class RequestsOfACallbackTest {
 
@@ -75,7 +75,7 @@ class RequestsOfACallbackTest {
         assertThat(request.text("correlationId")).isEqualTo("own");
     }
 
-    /* The first request after the greeting. */
+    /* Returns the first request after the greeting. */
     private static Fields sent(Consumer<RemoteMpregClient> action) throws Exception {
         try (RawServer server = new RawServer();
                 RemoteMpregClient client =

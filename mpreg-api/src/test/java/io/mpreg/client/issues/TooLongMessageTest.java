@@ -21,14 +21,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * A message that was longer than the node takes was sent in spite of what the node had said. It
- * ended a connection of objects; in parts, it kept everything behind it waiting, and what did not
- * fit beside it was refused although the node had long refused the message itself.
+ * The client sent messages above the node's announced limit. In JSON that closed the connection. In
+ * parts it delayed later messages or got them refused, long after the node had refused the message
+ * itself.
  */
 class TooLongMessageTest {
 
     private static final int FRAME_BYTES = 100_000;
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
 
     @Test
     void isRefusedWithoutTheNode() throws Exception {
@@ -54,12 +54,14 @@ class TooLongMessageTest {
                             .toCompletableFuture();
             assertThat(answer(server, "\"messageId\":\"01ARZ3NDEKTSV4RRFFQ69G5FAV\""))
                     .isEqualTo("a.c");
-            next.get(PATIENCE_S, TimeUnit.SECONDS);
+            next.get(TIMEOUT_S, TimeUnit.SECONDS);
             assertThat(client.state()).isEqualTo(ConnectionState.CONNECTED);
         }
     }
 
-    /* Agrees to the next request; its topic. */
+    /*
+     * Confirms the next request and returns its topic.
+     */
     private static String answer(RawServer server, String fields) throws Exception {
         Fields request = new Fields((Map<?, ?>) Json.parse(server.next().payload()));
         String reply = "{\"op\":\"ok\",\"id\":\"" + request.text("id") + "\"," + fields + "}";

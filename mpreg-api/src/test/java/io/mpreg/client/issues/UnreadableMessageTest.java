@@ -22,10 +22,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A message that the client could not read took those with it that came in the same frame. */
+/** An unreadable message made the client lose the other messages of its frame. */
 class UnreadableMessageTest {
 
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
     private static final String RECEIPT =
             "\"messageId\":\"01ARZ3NDEKTSV4RRFFQ69G5FAV\",\"matched\":1}";
 
@@ -72,14 +72,14 @@ class UnreadableMessageTest {
     }
 
     private static PublishReceipt get(CompletionStage<PublishReceipt> reply) throws Exception {
-        return reply.toCompletableFuture().get(PATIENCE_S, TimeUnit.SECONDS);
+        return reply.toCompletableFuture().get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private static void answer(RawServer server, String text) throws IOException {
         server.raw(RawServer.frame(0x81, text.getBytes(UTF_8)));
     }
 
-    /* The ids of the next requests, in their order. */
+    /* Returns the ids of the next requests, in their order. */
     private static List<String> requests(RawServer server, int count) throws IOException {
         List<String> ids = new ArrayList<>();
         while (ids.size() < count) {

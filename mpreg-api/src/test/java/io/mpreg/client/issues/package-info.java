@@ -1,4 +1,4 @@
-/** What once went wrong in the client. */
+/** Regression tests of the client. */
 @NullMarked
 package io.mpreg.client.issues;
 

@@ -78,7 +78,9 @@ class FrameQueueTest {
         return frames;
     }
 
-    /* What a masked frame of RFC 6455 carries. */
+    /*
+     * Returns the payload of a masked RFC 6455 frame.
+     */
     private static byte[] payload(ByteBuffer frame) {
         assertThat(frame.get()).isEqualTo((byte) 0x82);
         int length = frame.get() & 0x7F;

@@ -35,14 +35,14 @@ class SocketLinkTest {
     private static final String BINARY = "mpreg.v1.bin";
     private static final String JSON = "mpreg.v1.json";
     private static final int WHOLE_BINARY = 0x82;
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
     private static final byte[] NOTHING = {};
 
     private final ClientThreads threads = ClientThreads.own();
     private final Noted noted = new Noted();
     private RawServer server;
 
-    /** What a link tells. */
+    /** Records the events of a link. */
     private static final class Noted implements Link.Inbound {
         private final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
         private final BlockingQueue<String> ends = new LinkedBlockingQueue<>();
@@ -83,7 +83,7 @@ class SocketLinkTest {
             heldUp = new CountDownLatch(0);
             boolean relieved = relief.getAsBoolean();
             try {
-                until.await(PATIENCE_S, TimeUnit.SECONDS);
+                until.await(TIMEOUT_S, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -91,11 +91,11 @@ class SocketLinkTest {
         }
 
         byte[] next() throws InterruptedException {
-            return frames.poll(PATIENCE_S, TimeUnit.SECONDS);
+            return frames.poll(TIMEOUT_S, TimeUnit.SECONDS);
         }
 
         String end() throws InterruptedException {
-            return ends.poll(PATIENCE_S, TimeUnit.SECONDS);
+            return ends.poll(TIMEOUT_S, TimeUnit.SECONDS);
         }
     }
 
@@ -115,7 +115,7 @@ class SocketLinkTest {
                         Optional.of(Credentials.bearer(() -> "x")),
                         threads,
                         List.of(BINARY, JSON),
-                        Duration.ofSeconds(PATIENCE_S))
+                        Duration.ofSeconds(TIMEOUT_S))
                 .open(server.url(), noted)
                 .orElseThrow();
     }
@@ -124,7 +124,7 @@ class SocketLinkTest {
         CompletionStage<Link> opening = opening();
         server.accept();
         server.agree(subprotocol, early);
-        return opening.toCompletableFuture().get(PATIENCE_S, TimeUnit.SECONDS);
+        return opening.toCompletableFuture().get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private Link open() throws Exception {

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Values arrived as others: 12.1f as 12.100000381469727, half a character as a question mark, a
- * whole number of 19 digits as a decimal one.
+ * Values changed in transit: 12.1f became 12.100000381469727, a lone surrogate a question mark, and
+ * an integer of 19 digits a decimal.
  */
 class ChangedValuesTest {
 

@@ -65,7 +65,7 @@ class CutNumbersTest {
     /** An item of a list. */
     public record Item(Integer value) {}
 
-    /** What JSON-B alone knows. */
+    /** A type that only JSON-B can convert. */
     public static class Bean extends Base<Integer> {
         public int open;
         private long hidden;
@@ -85,7 +85,7 @@ class CutNumbersTest {
         }
     }
 
-    /** Above a bean. */
+    /** The superclass of a bean. */
     public static class Base<T> {
         public T above;
     }

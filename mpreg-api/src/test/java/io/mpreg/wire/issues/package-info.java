@@ -1,4 +1,4 @@
-/** What went wrong once with what is sent, read and converted. */
+/** Regression tests of encoding, decoding and conversion. */
 @NullMarked
 package io.mpreg.wire.issues;
 

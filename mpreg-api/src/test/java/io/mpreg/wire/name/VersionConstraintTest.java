@@ -60,7 +60,7 @@ class VersionConstraintTest {
         }
     }
 
-    /** The digits of a number as a version. */
+    /** Returns the digits of a number as a version. */
     private static String text(Random random, int number) {
         String text = number / 100 + "." + number / 10 % 10 + "." + number % 10;
         while (text.endsWith(".0") && random.nextBoolean()) {
