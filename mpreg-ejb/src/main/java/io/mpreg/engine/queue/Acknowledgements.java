@@ -31,10 +31,10 @@ public final class Acknowledgements {
         List<CompletableFuture<Boolean>> under = new ArrayList<>(1);
         LocalConsumer last = null;
         for (int from = 0; from < deliveries.size(); ) {
-            LocalConsumer consumer = local(deliveries.get(from)).consumer;
+            LocalConsumer consumer = local(deliveries.get(from)).consumer();
             int to = from + 1;
             while (to < deliveries.size()
-                    && local(deliveries.get(to)).consumer.live == consumer.live) {
+                    && local(deliveries.get(to)).consumer().live == consumer.live) {
                 to++;
             }
             List<LocalDelivery> run = new ArrayList<>(to - from);

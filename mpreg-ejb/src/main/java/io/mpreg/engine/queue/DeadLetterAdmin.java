@@ -9,7 +9,6 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeadLetters;
-import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -46,9 +45,8 @@ final class DeadLetterAdmin {
      */
     Optional<Long> list(Set<Ulid> ids, int limit, long after, Predicate<DeadLetter> sink) {
         List<DeadLetters.Dead> next =
-                queue.with(
-                        (stock, aftermath) ->
-                                stock.dead.after(after, dead -> isOne(dead, ids), limit));
+                queue.call(
+                        state -> state.deadLetters().after(after, dead -> isOne(dead, ids), limit));
         long last = after;
         for (DeadLetters.Dead dead : next) {
             if (!sink.test(letter(dead))) {
@@ -64,10 +62,10 @@ final class DeadLetterAdmin {
     }
 
     private DeadLetter letter(DeadLetters.Dead dead) {
-        Copy entry = dead.copy();
-        MessageContent content = queue.read(entry.ref);
+        Copy copy = dead.copy();
+        MessageContent content = queue.read(copy.ref());
         return new DeadLetter(
-                entry.id(),
+                copy.id(),
                 queue.name(),
                 content.topic(),
                 content.payload(),
@@ -75,7 +73,7 @@ final class DeadLetterAdmin {
                 dead.cause().reason(),
                 dead.cause().attempts(),
                 dead.cause().lastError(),
-                Instant.ofEpochMilli(entry.sentAt),
+                Instant.ofEpochMilli(copy.sentAt()),
                 Instant.ofEpochMilli(dead.cause().diedAt()));
     }
 
@@ -96,12 +94,12 @@ final class DeadLetterAdmin {
         boolean any = pattern.isEmpty() && spec.headers().isEmpty();
         List<DeadLetters.Dead> chosen = new ArrayList<>();
         for (DeadLetters.Dead dead : select(new HashSet<>(spec.messageIds()), Integer.MAX_VALUE)) {
-            DeadLetterCause burial = dead.cause();
+            DeadLetterCause cause = dead.cause();
             boolean fits =
                     spec.reason()
-                            .map(r -> burial.reason().contains(r) || burial.lastError().contains(r))
+                            .map(r -> cause.reason().contains(r) || cause.lastError().contains(r))
                             .orElse(true);
-            if (fits && (any || fits(queue.read(dead.copy().ref), pattern, spec))) {
+            if (fits && (any || fits(queue.read(dead.copy().ref()), pattern, spec))) {
                 chosen.add(dead);
             }
         }
@@ -122,20 +120,20 @@ final class DeadLetterAdmin {
         List<DeadLetters.Dead> all = select(Set.of(), Integer.MAX_VALUE);
         long purged = 0;
         for (DeadLetters.Dead dead : all) {
-            purged += queue.with((stock, after) -> gone(stock, dead, after)) ? 1 : 0;
+            purged += queue.call(state -> discard(state, dead)) ? 1 : 0;
         }
         return purged;
     }
 
-    private static boolean gone(QueueState stock, DeadLetters.Dead dead, QueueEffects after) {
-        if (!stock.dead.remove(dead)) {
+    private static boolean discard(QueueState state, DeadLetters.Dead dead) {
+        if (!state.deadLetters().remove(dead)) {
             return false;
         }
-        stock.exits.forget(dead.copy(), after);
+        state.discardDead(dead.copy());
         return true;
     }
 
     private List<DeadLetters.Dead> select(Set<Ulid> ids, int limit) {
-        return queue.with((stock, after) -> stock.dead.select(dead -> isOne(dead, ids), limit));
+        return queue.call(state -> state.deadLetters().select(dead -> isOne(dead, ids), limit));
     }
 }

@@ -30,12 +30,13 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueWriter;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.BrowsePosition;
 import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -65,7 +66,7 @@ final class LocalQueues implements QueueClient {
     private static final int MAX_TEXT_LENGTH = 1_000;
 
     private final QueueEngine engine;
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final TopicSender topicSending;
     private final ClientContext context;
     private final boolean autoCreate;
@@ -77,16 +78,16 @@ final class LocalQueues implements QueueClient {
      */
     LocalQueues(
             QueueEngine engine,
-            QueueContext hub,
+            QueueContext shared,
             TopicSender topicSending,
             ClientContext context,
             boolean makes) {
         this.engine = engine;
         this.autoCreate = makes;
-        this.hub = hub;
+        this.shared = shared;
         this.topicSending = topicSending;
         this.context = context;
-        this.completions = new Completions(context.callbacks(), hub.batches);
+        this.completions = new Completions(context.callbacks(), shared.batches);
     }
 
     @Override
@@ -124,7 +125,7 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public long purge(String queue) {
-        return new QueueInspector(own(queue)).purge();
+        return own(queue).call(QueueState::purge);
     }
 
     @Override
@@ -199,7 +200,7 @@ final class LocalQueues implements QueueClient {
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
         CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
         if (!outcome.isDone()) {
-            hub.store.drive();
+            shared.store.drive();
         }
         return StoreWait.await(outcome);
     }
@@ -223,7 +224,7 @@ final class LocalQueues implements QueueClient {
         text("consumer", spec.id().orElse("-"));
         spec.group().filter(name -> !name.isEmpty()).ifPresent(name -> text("group", name));
         LiveQueue queue = own(spec.queue());
-        String id = spec.id().orElseGet(() -> hub.ulids.next().toString());
+        String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
         end(consumers.remove(id));
         @SuppressWarnings({"unchecked", "rawtypes"}) // the codec makes what the type says
         DeliveryListener<Object> any = (DeliveryListener) listener;
@@ -231,7 +232,7 @@ final class LocalQueues implements QueueClient {
                 queue.attach(spec, id, new LocalConsumer.Client(context, completions), type, any);
         end(consumers.put(id, consumer));
         if (consumers.size() % TIDY_EVERY == 0) {
-            consumers.values().removeIf(one -> one.gone);
+            consumers.values().removeIf(LocalConsumer::isGone);
         }
         return consumer;
     }
@@ -334,7 +335,7 @@ final class LocalQueues implements QueueClient {
     }
 
     private Ulid id(QueueMessage message) {
-        return message.messageId().orElseGet(hub.ulids::next);
+        return message.messageId().orElseGet(shared.ulids::next);
     }
 
     /* What a message is in a queue; the queue's lifetime counts where it has none of its own. */
@@ -344,7 +345,7 @@ final class LocalQueues implements QueueClient {
             MessageContent content,
             DeliveryTerms terms,
             boolean ownLife) {
-        long now = hub.millis();
+        long now = shared.millis();
         DeliveryTerms timed = terms.in(queue.settings(), now, ownLife);
         StoredHead head = new StoredHead(queue.number(), id, now, timed, queue.receivers());
         return new StoredMessage(head, content);
@@ -364,7 +365,7 @@ final class LocalQueues implements QueueClient {
                     "delayMs", "a message that is for those who are there now cannot wait");
         }
         boolean timed = waits || message.timeToLive().isPresent();
-        long now = timed ? hub.millis() : 0;
+        long now = timed ? shared.millis() : 0;
         long due = message.delay().isZero() ? 0 : Deadlines.after(now, message.delay());
         // One in the past is for at once, also where the queue has a delay.
         long notBefore =

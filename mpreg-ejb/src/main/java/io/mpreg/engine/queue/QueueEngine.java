@@ -17,16 +17,15 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
-import io.mpreg.engine.queue.state.BrowsePosition;
 import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -44,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueEngine implements AutoCloseable {
 
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final ConcurrentMap<String, LiveQueue> queues = new ConcurrentHashMap<>();
     private final ReentrantLock creationLock = new ReentrantLock();
     private final TopicSender topicSending;
@@ -119,14 +118,14 @@ public final class QueueEngine implements AutoCloseable {
                         MemoryBudget.unlimited()));
     }
 
-    private QueueEngine(QueueContext hub) {
-        this.hub = hub;
-        this.topicSending = new TopicSender(this, hub);
-        QueueRecovery recovered = new QueueRecovery(hub);
-        hub.store.batchCallbacksWith(hub.batches::during);
-        hub.store.recover(recovered);
+    private QueueEngine(QueueContext shared) {
+        this.shared = shared;
+        this.topicSending = new TopicSender(this, shared);
+        QueueRecovery recovered = new QueueRecovery(shared);
+        shared.store.batchCallbacksWith(shared.batches::during);
+        shared.store.recover(recovered);
         queues.putAll(recovered.queues());
-        hub.account.add(queues.size() * LiveQueue.BYTES);
+        shared.account.add(queues.size() * LiveQueue.BYTES);
         numbers = recovered.highestNumber();
     }
 
@@ -136,12 +135,12 @@ public final class QueueEngine implements AutoCloseable {
 
     /** Queues for one client; consumer ids belong to what this returns. */
     public QueueClient client(ClientContext context) {
-        return new LocalQueues(this, hub, topicSending, context, true);
+        return new LocalQueues(this, shared, topicSending, context, true);
     }
 
     /** The same for a client that makes no queue by sending to it. */
     public QueueClient existing(ClientContext context) {
-        return new LocalQueues(this, hub, topicSending, context, false);
+        return new LocalQueues(this, shared, topicSending, context, false);
     }
 
     /** How many topic-routed copies were left out because a send would have reached too many. */
@@ -172,7 +171,7 @@ public final class QueueEngine implements AutoCloseable {
                 consumer.end(ConsumerEnd.LOST);
             }
         }
-        hub.store.close();
+        shared.store.close();
     }
 
     /** The queue of that name, if there is one. */
@@ -203,8 +202,8 @@ public final class QueueEngine implements AutoCloseable {
     /** The queue of that name, which is made if that is allowed. */
     LiveQueue getOrCreate(String name) {
         LiveQueue queue = find(name);
-        if (queue == null && hub.settings.autoCreate()) {
-            create(name, hub.settings.queue());
+        if (queue == null && shared.settings.autoCreate()) {
+            create(name, shared.settings.queue());
             queue = find(name);
         }
         return queue == null ? get(name) : queue;
@@ -217,7 +216,7 @@ public final class QueueEngine implements AutoCloseable {
 
     boolean create(QueueSpec spec) {
         QueueArguments.check(spec.name());
-        return create(spec.name(), QueueArguments.settings(spec, hub.settings.queue()));
+        return create(spec.name(), QueueArguments.settings(spec, shared.settings.queue()));
     }
 
     private boolean create(String name, QueueSettings settings) {
@@ -228,22 +227,22 @@ public final class QueueEngine implements AutoCloseable {
             if (queues.containsKey(name)) {
                 return false;
             }
-            if (queues.size() >= hub.settings.maxQueues()) {
+            if (queues.size() >= shared.settings.maxQueues()) {
                 throw MpregLimitException.of(
                         "this node has "
-                                + hub.settings.maxQueues()
+                                + shared.settings.maxQueues()
                                 + " queues, which is the most (mpreg.queue.max-queues); delete one"
                                 + " or raise the limit",
-                        hub.settings.maxQueues());
+                        shared.settings.maxQueues());
             }
-            if (!hub.account.reserve(LiveQueue.BYTES)) {
-                throw hub.memory.refusal("queue '" + name + "'");
+            if (!shared.account.reserve(LiveQueue.BYTES)) {
+                throw shared.memory.refusal("queue '" + name + "'");
             }
-            LiveQueue queue = new LiveQueue(hub, numbers + 1, name, settings);
+            LiveQueue queue;
             try {
-                queue.begin();
+                queue = LiveQueue.create(shared, numbers + 1, name, settings);
             } catch (MpregException e) {
-                hub.account.release(LiveQueue.BYTES);
+                shared.account.release(LiveQueue.BYTES);
                 throw e;
             }
             numbers++;
@@ -269,8 +268,8 @@ public final class QueueEngine implements AutoCloseable {
         }
         List<LocalConsumer> consumers = queue.consumers();
         consumers.forEach(LocalConsumer::deleted);
-        hub.account.release(LiveQueue.BYTES);
-        hub.store.drop(queue.number(), queue.discard());
+        shared.account.release(LiveQueue.BYTES);
+        shared.store.drop(queue.number(), queue.call(QueueState::delete));
         return true;
     }
 
@@ -278,15 +277,5 @@ public final class QueueEngine implements AutoCloseable {
         if (closed) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }
-    }
-
-    /** The queues by name, for tests. */
-    Map<String, LiveQueue> queues() {
-        return Map.copyOf(queues);
-    }
-
-    /** A queue for tests. */
-    Optional<LiveQueue> queue(String name) {
-        return Optional.ofNullable(queues.get(name));
     }
 }

@@ -1,23 +1,17 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.QueueInfo;
-import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.state.BrowsePosition;
 import io.mpreg.engine.queue.state.BrowseSelection;
-import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.Copy;
-import io.mpreg.engine.queue.state.QueueCounters;
-import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.queue.state.ReadyCopies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Looks at what a queue holds, and empties it. */
@@ -33,52 +27,13 @@ public final class QueueInspector {
     }
 
     QueueInfo info() {
-        return queue.with(
-                (stock, after) ->
-                        new QueueInfo(queue.name(), queue.settings(), stats(stock), stock.paused));
-    }
-
-    private QueueStats stats(QueueState stock) {
-        QueueCounters counts = stock.counts;
-        long now = queue.hub().now();
-        return new QueueStats(
-                counts.sent,
-                counts.delivered,
-                counts.acknowledged,
-                counts.failed,
-                counts.expired,
-                counts.requeued,
-                counts.deadLettered,
-                stock.ledger.waiting,
-                stock.timeouts.size(),
-                oldestAge(stock),
-                counts.successRate(),
-                counts.sending.perSecond(now),
-                counts.delivering.perSecond(now),
-                counts.acknowledging.perSecond(now),
-                counts.processingMs(50),
-                counts.processingMs(95),
-                counts.processingMs(99));
-    }
-
-    private long oldestAge(QueueState stock) {
-        long now = queue.hub().now();
-        long millis = queue.hub().millis();
-        long[] oldest = {0};
-        Consumer<Copy> look = e -> oldest[0] = Math.max(oldest[0], e.age(now, millis));
-        // A line is in the order of sending but for what was delayed, so its head will do.
-        eachLine(
-                stock,
-                line ->
-                        line.forEach(
-                                entry -> {
-                                    look.accept(entry);
-                                    return false;
-                                }));
-        stock.agenda.forEachDelayed(look);
-        stock.homeless.forEach(look);
-        stock.absent.all().forEach(look);
-        return oldest[0];
+        return queue.call(
+                state ->
+                        new QueueInfo(
+                                queue.name(),
+                                queue.settings(),
+                                state.stats(),
+                                state.groups().isPaused()));
     }
 
     /** The first messages that wait, those that are delayed last. */
@@ -99,16 +54,16 @@ public final class QueueInspector {
             int limit, BrowsePosition after, Predicate<? super WaitingMessage> sink) {
         BrowsePosition last = after;
         for (int left = limit; left > 0; left -= TOGETHER) {
-            int most = Math.min(left, TOGETHER);
+            int count = Math.min(left, TOGETHER);
             BrowsePosition from = last;
-            BrowseSelection next = queue.with((stock, aftermath) -> next(stock, most, from));
+            BrowseSelection next = queue.call(state -> state.browse(count, from));
             for (Map.Entry<BrowsePosition, Copy> found : next.entries().entrySet()) {
-                Copy entry = found.getValue();
-                MessageContent content = entry.cached;
-                if (content == null && entry.isWaiting()) {
-                    content = queue.read(entry.ref);
+                Copy copy = found.getValue();
+                MessageContent content = copy.cached();
+                if (content == null && copy.isWaiting()) {
+                    content = queue.read(copy.ref());
                 }
-                if (content != null && !sink.test(message(entry, content))) {
+                if (content != null && !sink.test(message(copy, content))) {
                     return Optional.of(last);
                 }
                 last = found.getKey();
@@ -120,60 +75,14 @@ public final class QueueInspector {
         return Optional.of(last);
     }
 
-    private static WaitingMessage message(Copy entry, MessageContent content) {
+    private static WaitingMessage message(Copy copy, MessageContent content) {
         return new WaitingMessage(
-                entry.id(),
+                copy.id(),
                 content.topic(),
                 content.payload(),
                 content.headers(),
-                entry.terms.priority(),
-                entry.failed,
-                Instant.ofEpochMilli(entry.sentAt));
-    }
-
-    private static BrowseSelection next(QueueState stock, int limit, BrowsePosition after) {
-        BrowseSelection next =
-                new BrowseSelection(limit, after, QueueState.byPriority(stock.settings));
-        if (!after.delayed()) {
-            eachLine(stock, line -> line.after(after, next::offer, next::offer));
-            stock.homeless.forEach(next::offer);
-            stock.absent.forEach(
-                    entry -> {
-                        next.offer(entry);
-                        return true;
-                    });
-        }
-        if (next.isComplete()) {
-            stock.agenda.forEachDelay(
-                    due -> next.offer(new BrowsePosition(true, due.at, due.number), due.entry));
-        }
-        return next;
-    }
-
-    /** Removes all that waits, and returns how many messages that were. */
-    long purge() {
-        return queue.with(
-                (stock, after) -> {
-                    long before = stock.ledger.waiting;
-                    List<Copy> all = new ArrayList<>();
-                    eachLine(stock, line -> all.addAll(line.all()));
-                    all.addAll(stock.homeless);
-                    all.addAll(stock.absent.all());
-                    all.addAll(stock.agenda.allDelayed());
-                    all.forEach(
-                            entry -> {
-                                if (entry.isWaiting()) {
-                                    stock.exits.remove(entry, after);
-                                }
-                            });
-                    return before - stock.ledger.waiting;
-                });
-    }
-
-    public static void eachLine(QueueState stock, Consumer<ReadyCopies> sink) {
-        for (ConsumerGroup group : stock.groups.all()) {
-            sink.accept(group.line);
-            group.consumers.forEach(consumer -> sink.accept(consumer.line));
-        }
+                copy.terms().priority(),
+                copy.failures(),
+                Instant.ofEpochMilli(copy.sentAt()));
     }
 }

@@ -32,8 +32,8 @@ final class QueueSelector {
                 }
             };
 
-    QueueSelector(QueueContext hub) {
-        this.random = hub.random;
+    QueueSelector(QueueContext shared) {
+        this.random = shared.random;
     }
 
     /**

@@ -37,7 +37,7 @@ final class Redrive implements Runnable {
 
     private final LiveQueue queue;
     private final LiveQueue target;
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final List<DeadLetters.Dead> all;
     private final double perSecond;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
@@ -49,10 +49,10 @@ final class Redrive implements Runnable {
     Redrive(LiveQueue queue, LiveQueue target, List<DeadLetters.Dead> all, double perSecond) {
         this.queue = queue;
         this.target = target;
-        this.hub = queue.hub();
+        this.shared = queue.shared();
         this.all = all;
         this.perSecond = perSecond;
-        this.began = hub.platform.clock().nanos();
+        this.began = shared.platform.clock().nanos();
     }
 
     /** Begins, on the caller's thread; the outcome is how many were sent again. */
@@ -71,14 +71,14 @@ final class Redrive implements Runnable {
         while (begun < all.size() && failure == null && !queue.isClosed()) {
             int count = Math.min(allowed(), Math.min(WINDOW, all.size() - begun));
             if (count <= 0) {
-                long passed = hub.platform.clock().nanos() - began;
+                long passed = shared.platform.clock().nanos() - began;
                 long wait = Math.max(MIN_WAIT_NANOS, (long) (begun / perSecond * NANOS) - passed);
-                hub.platform.timers().schedule(Duration.ofNanos(wait), this::again);
+                shared.platform.timers().schedule(Duration.ofNanos(wait), this::again);
                 return;
             }
             List<Resend> moving = some(all.subList(begun, begun + count));
             begun += count;
-            hub.store.drive();
+            shared.store.drive();
             CompletableFuture<Void> stored =
                     CompletableFuture.allOf(
                             moving.stream()
@@ -105,13 +105,13 @@ final class Redrive implements Runnable {
         if (perSecond == UNLIMITED) {
             return WINDOW;
         }
-        double passed = (hub.platform.clock().nanos() - began) / NANOS;
+        double passed = (shared.platform.clock().nanos() - began) / NANOS;
         return (int) Math.min(WINDOW, Math.floor(passed * perSecond) + 1 - begun);
     }
 
     private void again() {
         try {
-            hub.platform.workers().execute(this);
+            shared.platform.workers().execute(this);
         } catch (RejectedExecutionException e) {
             // The node is stopping.
             run();
@@ -121,7 +121,7 @@ final class Redrive implements Runnable {
     private List<Resend> some(List<DeadLetters.Dead> some) {
         List<Resend> moving = new ArrayList<>();
         for (DeadLetters.Dead dead : some) {
-            if (!queue.with((stock, after) -> stock.dead.remove(dead))) {
+            if (!queue.call(state -> state.deadLetters().remove(dead))) {
                 continue;
             }
             try {
@@ -135,10 +135,10 @@ final class Redrive implements Runnable {
         return moving;
     }
 
-    private CompletableFuture<SendReceipt> send(Copy entry) {
-        MessageContent content = queue.read(entry.ref);
-        long now = queue.hub().millis();
-        DeliveryTerms terms = entry.terms;
+    private CompletableFuture<SendReceipt> send(Copy copy) {
+        MessageContent content = queue.read(copy.ref());
+        long now = queue.shared().millis();
+        DeliveryTerms terms = copy.terms();
         long expires = DeliveryTerms.NEVER;
         if (target.settings().timeToLive().isPresent()) {
             expires = Deadlines.after(now, target.settings().timeToLive().get());
@@ -154,20 +154,15 @@ final class Redrive implements Runnable {
                                 terms.requiredAcks())
                         .canonical();
         // A group's copy that comes back to its queue is for that group alone.
-        boolean home = target == queue && entry.group >= 0;
-        long groups = home ? 1L << entry.group : target.receivers();
-        StoredHead head = new StoredHead(target.number(), entry.id(), now, again, groups);
-        StoredMessage.Replaced replaced = new StoredMessage.Replaced(entry.ref, entry.group);
+        boolean home = target == queue && copy.group() >= 0;
+        long groups = home ? 1L << copy.group() : target.receivers();
+        StoredHead head = new StoredHead(target.number(), copy.id(), now, again, groups);
+        StoredMessage.Replaced replaced = new StoredMessage.Replaced(copy.ref(), copy.group());
         return target.writer()
                 .resend(
                         new StoredMessage(head, content, Optional.of(replaced)),
                         // Before the message can be acknowledged, or else it might come back.
-                        () ->
-                                queue.with(
-                                        (stock, after) -> {
-                                            stock.exits.forget(entry, after);
-                                            return true;
-                                        }));
+                        () -> queue.run(state -> state.discardDead(copy)));
     }
 
     private void finish(Resend one) {
@@ -181,11 +176,7 @@ final class Redrive implements Runnable {
     }
 
     private void restore(DeadLetters.Dead dead) {
-        queue.with(
-                (stock, after) -> {
-                    stock.dead.restore(dead);
-                    return true;
-                });
+        queue.run(state -> state.deadLetters().restore(dead));
     }
 
     private record Resend(DeadLetters.Dead dead, CompletableFuture<SendReceipt> outcome) {}

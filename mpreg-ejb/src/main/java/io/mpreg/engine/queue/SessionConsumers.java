@@ -41,6 +41,6 @@ public final class SessionConsumers {
 
     /** Whether a delivery of this node was settled, or its time is up. */
     public static boolean isSettled(Delivery<?> delivery) {
-        return delivery instanceof LocalDelivery known && known.settled;
+        return delivery instanceof LocalDelivery known && known.isSettled();
     }
 }

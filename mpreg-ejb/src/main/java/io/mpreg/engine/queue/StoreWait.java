@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -56,10 +57,7 @@ final class StoreWait {
 
     /* A copy, so that the trace shows where the caller waits. */
     static MpregException failure(Throwable cause) {
-        Throwable root = cause;
-        while (!(root instanceof MpregException) && root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = Futures.unwrap(cause);
         if (root instanceof MpregException known) {
             return withCallerTrace(known);
         }

@@ -43,14 +43,14 @@ final class TopicSender {
     private static final int RETRIES = 5;
 
     private final QueueEngine engine;
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final QueueSelector choice;
     private final LongAdder leftOut = new LongAdder();
 
-    TopicSender(QueueEngine engine, QueueContext hub) {
+    TopicSender(QueueEngine engine, QueueContext shared) {
         this.engine = engine;
-        this.hub = hub;
-        this.choice = new QueueSelector(hub);
+        this.shared = shared;
+        this.choice = new QueueSelector(shared);
     }
 
     long leftOut() {
@@ -72,9 +72,9 @@ final class TopicSender {
             return noMatch(routed, tries);
         }
         List<CandidateQueue> chosen = choice.of(candidates, routed.strategy, routed.topic);
-        if (chosen.size() > hub.settings.maxFanOut()) {
-            leftOut.add(chosen.size() - hub.settings.maxFanOut());
-            chosen = chosen.subList(0, hub.settings.maxFanOut());
+        if (chosen.size() > shared.settings.maxFanOut()) {
+            leftOut.add(chosen.size() - shared.settings.maxFanOut());
+            chosen = chosen.subList(0, shared.settings.maxFanOut());
         }
         Set<String> patterns = new LinkedHashSet<>();
         List<LiveQueue> queues = new ArrayList<>();
@@ -88,7 +88,7 @@ final class TopicSender {
     /** The queues bound to a topic, the highest priority first. */
     private List<CandidateQueue> candidates(TopicName topic) {
         Map<String, CandidateQueue> byQueue = new LinkedHashMap<>();
-        for (Target target : hub.router.route(topic, MessageKind.QUEUE).targets()) {
+        for (Target target : shared.router.route(topic, MessageKind.QUEUE).targets()) {
             if (target.interest() instanceof BindingInterest binding && binding.enabled()) {
                 LiveQueue queue = engine.find(binding.queue());
                 if (queue != null) {
@@ -149,7 +149,7 @@ final class TopicSender {
     }
 
     private CompletableFuture<RoutedReceipt> noMatch(Routed routed, int tries) {
-        return switch (hub.settings.noMatch()) {
+        return switch (shared.settings.noMatch()) {
             case FAIL -> CompletableFuture.failedFuture(unroutable(routed.topic));
             case DROP -> CompletableFuture.completedFuture(routed.receipt(List.of(), List.of()));
             case FALLBACK_DIRECT -> direct(routed);
@@ -170,13 +170,13 @@ final class TopicSender {
             return CompletableFuture.failedFuture(unroutable(routed.topic));
         }
         CompletableFuture<RoutedReceipt> later = new CompletableFuture<>();
-        hub.platform
+        shared.platform
                 .timers()
                 .schedule(
                         FIRST_RETRY.multipliedBy(1L << tries),
                         () -> {
                             try {
-                                hub.platform
+                                shared.platform
                                         .workers()
                                         .execute(() -> again(routed, tries + 1, later));
                             } catch (RejectedExecutionException e) {

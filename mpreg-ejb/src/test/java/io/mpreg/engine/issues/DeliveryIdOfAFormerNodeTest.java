@@ -21,9 +21,9 @@ import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,7 +36,7 @@ class DeliveryIdOfAFormerNodeTest {
 
     private final VirtualTime time = new VirtualTime();
     private final Platform platform = new Platform(time, time, Runnable::run, Thread::new);
-    private final Set<String> ids = new HashSet<>();
+    private final List<String> ids = new ArrayList<>();
 
     private void live(long seed) {
         UlidSource ulids = new UlidSource(time, new Random(seed));
@@ -66,7 +66,7 @@ class DeliveryIdOfAFormerNodeTest {
     }
 
     private void note(Delivery<Payload> delivery) {
-        assertThat(ids.add(delivery.id())).as(delivery.id()).isTrue();
+        ids.add(delivery.id());
         delivery.ack();
     }
 
@@ -75,6 +75,6 @@ class DeliveryIdOfAFormerNodeTest {
         for (long seed = 1; seed <= 20; seed++) {
             live(seed);
         }
-        assertThat(ids).hasSize(200);
+        assertThat(ids).hasSize(200).doesNotHaveDuplicates();
     }
 }

@@ -173,7 +173,7 @@ class AddressingModelTest {
                 default -> {
                     journal.work();
                     // No send is under way now.
-                    QueueValidator.check(world.engine.queue(QUEUE).orElseThrow());
+                    QueueValidator.check(world.engine.get(QUEUE));
                 }
             }
         }
@@ -302,7 +302,7 @@ class AddressingModelTest {
                 world.runAll();
                 journal.work();
             }
-            QueueValidator.check(world.engine.queue(QUEUE).orElseThrow());
+            QueueValidator.check(world.engine.get(QUEUE));
         }
 
         /** All acknowledge all that they get; then nothing may be left. */
@@ -317,7 +317,7 @@ class AddressingModelTest {
             assertThat(again).as("acknowledged before").isEmpty();
             assertThat(world.client.browse(QUEUE, 1000)).isEmpty();
             assertThat(world.stats(QUEUE).depth()).isZero();
-            assertThat(world.engine.queue(QUEUE).orElseThrow().load()).isZero();
+            assertThat(world.engine.get(QUEUE).load()).isZero();
             assertThat(journal.status().liveRecords()).isEqualTo(1);
         }
     }

@@ -54,7 +54,7 @@ class AddressingTest {
     }
 
     private long held() {
-        return world.engine.queue("q").orElseThrow().load();
+        return world.engine.get("q").load();
     }
 
     private final class Member {

@@ -148,11 +148,13 @@ class QueueCrashTest {
                 world.client.<String>consume(
                         ConsumerSpec.of(QUEUE).group(group).prefetch(1000),
                         String.class,
-                        delivery -> {
-                            assertThat(delivery.body()).isEqualTo(texts.get(delivery.messageId()));
-                            delivered.add(group + delivery.messageId());
-                            open.add(new Got(group, delivery));
-                        });
+                        world.checked(
+                                delivery -> {
+                                    assertThat(delivery.body())
+                                            .isEqualTo(texts.get(delivery.messageId()));
+                                    delivered.add(group + delivery.messageId());
+                                    open.add(new Got(group, delivery));
+                                }));
             }
         }
 

@@ -46,6 +46,7 @@ final class QueueFixture {
     QueueEngine engine;
     QueueClient client;
     private QueueStore store;
+    private final List<Throwable> listenerFailures = new ArrayList<>();
 
     QueueFixture(QueueEngineSettings settings, long seed, QueueStore store) {
         this.settings = settings;
@@ -81,6 +82,17 @@ final class QueueFixture {
                         callbacks));
     }
 
+    /** Wraps a listener so that its failures fail the test; the queue would only redeliver. */
+    <T> DeliveryListener<T> checked(DeliveryListener<T> listener) {
+        return delivery -> {
+            try {
+                listener.onDelivery(delivery);
+            } catch (AssertionError | RuntimeException e) {
+                listenerFailures.add(e);
+            }
+        };
+    }
+
     MemoryStore store() {
         return (MemoryStore) store;
     }
@@ -95,6 +107,9 @@ final class QueueFixture {
             return false;
         }
         tasks.remove(random.nextInt(tasks.size())).run();
+        if (!listenerFailures.isEmpty()) {
+            throw new AssertionError("a listener failed", listenerFailures.get(0));
+        }
         return true;
     }
 
@@ -107,7 +122,7 @@ final class QueueFixture {
     /** Runs all tasks, and checks every queue, which must have no sends under way. */
     void settle() {
         runAll();
-        engine.queues().values().forEach(QueueValidator::check);
+        engine.names().stream().map(engine::get).forEach(QueueValidator::check);
     }
 
     void pass(Duration time) {

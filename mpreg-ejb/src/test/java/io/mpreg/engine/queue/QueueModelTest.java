@@ -133,7 +133,7 @@ class QueueModelTest {
                 default -> {}
             }
             log.add("send " + message.guarantee() + " " + message.payload());
-            long held = world.engine.queue(QUEUE).orElseThrow().load();
+            long held = world.engine.get(QUEUE).load();
             try {
                 Ulid id = world.client.send(QUEUE, message).messageId();
                 assertThat(held).isLessThan(30);
@@ -223,14 +223,14 @@ class QueueModelTest {
 
         private void redrive() {
             log.add("redrive");
-            long room = 30 - world.engine.queue(QUEUE).orElseThrow().load();
+            long room = 30 - world.engine.get(QUEUE).load();
             if (room > 0) {
                 world.client.redrive(QUEUE, List.of(), Optional.empty());
             }
         }
 
         private void check() {
-            QueueValidator.check(world.engine.queue(QUEUE).orElseThrow());
+            QueueValidator.check(world.engine.get(QUEUE));
         }
 
         /** Takes and acknowledges all there is; then nothing may be left. */
@@ -257,7 +257,7 @@ class QueueModelTest {
             assertThat(stats.inFlight()).isZero();
             world.client.purgeDeadLetters(QUEUE);
             assertThat(world.store().size()).isZero();
-            assertThat(world.engine.queue(QUEUE).orElseThrow().load()).isZero();
+            assertThat(world.engine.get(QUEUE).load()).isZero();
             long acks = sent.values().stream().mapToLong(s -> s.acks).sum();
             assertThat(stats.acknowledged()).isEqualTo(acks);
         }
@@ -274,7 +274,7 @@ class QueueModelTest {
                         world.client.<String>consume(
                                 group.isEmpty() ? spec : spec.group(group),
                                 String.class,
-                                this::delivered);
+                                world.checked(this::delivered));
             }
 
             private void delivered(Delivery<String> delivery) {

@@ -121,7 +121,7 @@ class QueueStressTest {
         assertThat(failure.get()).isNull();
         assertThat(acknowledged).hasSize(MESSAGES);
         assertThat(acknowledged.values()).allMatch(times -> times.get() == 1);
-        QueueValidator.check(engine.queue("q").orElseThrow());
+        QueueValidator.check(engine.get("q"));
         assertThat(client.info("q").orElseThrow().stats().depth()).isZero();
         engine.close();
         start(journal());
@@ -229,7 +229,7 @@ class QueueStressTest {
             client.purge("q");
             assertThat(late).hasValue(0);
         }
-        QueueValidator.check(engine.queue("q").orElseThrow());
+        QueueValidator.check(engine.get("q"));
     }
 
     @Test

@@ -105,7 +105,7 @@ class ReadAheadTest {
         }
 
         BoundedCounter ahead() {
-            return world.engine.queue("a").orElseThrow().hub().readAhead;
+            return world.engine.get("a").shared().readAhead;
         }
 
         void run() {
@@ -165,7 +165,7 @@ class ReadAheadTest {
 
         void consume(String queue) {
             ConsumerSpec spec = ConsumerSpec.of(queue).prefetch(10 + random.nextInt(100));
-            world.client.<String>consume(spec, String.class, this::delivered);
+            world.client.<String>consume(spec, String.class, world.checked(this::delivered));
         }
 
         private void delivered(Delivery<String> delivery) {

@@ -12,8 +12,8 @@ public final class BoundedCounter {
     private final long limit;
     private final AtomicLong taken = new AtomicLong();
 
-    public BoundedCounter(long most) {
-        this.limit = most;
+    public BoundedCounter(long limit) {
+        this.limit = limit;
     }
 
     /** Takes that much if it is there. */

@@ -8,7 +8,7 @@ import io.mpreg.engine.memory.MemoryAccount;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class LotReservation {
+final class LotReservation {
 
     private final MemoryAccount account;
     private final long lot;
@@ -19,19 +19,19 @@ public final class LotReservation {
      * @param lot how many are booked at a time
      * @param bytes how many bytes such a lot takes
      */
-    public LotReservation(MemoryAccount account, long lot, long bytes) {
+    LotReservation(MemoryAccount account, long lot, long bytes) {
         this.account = account;
         this.lot = lot;
         this.bytes = bytes;
     }
 
     /** Whether there is memory for so many. */
-    public boolean tryCover(long count) {
+    boolean tryCover(long count) {
         return count <= lots * lot || grow(count, false);
     }
 
     /** There are so many, whether or not there is memory for them. */
-    public void adjustTo(long count) {
+    void adjustTo(long count) {
         if (count > lots * lot) {
             grow(count, true);
         } else if (count + 2 * lot < lots * lot) {

@@ -12,15 +12,15 @@ public final class AcknowledgeRate {
     private static final long MIN_INTERVAL_NANOS = 500_000_000;
     private static final double KEPT = 0.5;
 
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final LongAdder count = new LongAdder();
     private long then;
     private long before;
     private double rate;
 
-    AcknowledgeRate(QueueContext hub) {
-        this.hub = hub;
-        this.then = hub.platform.clock().nanos();
+    AcknowledgeRate(QueueContext shared) {
+        this.shared = shared;
+        this.then = shared.platform.clock().nanos();
     }
 
     void count() {
@@ -29,7 +29,7 @@ public final class AcknowledgeRate {
 
     /** Acknowledgements per second. */
     public synchronized double perSecond() {
-        long now = hub.platform.clock().nanos();
+        long now = shared.platform.clock().nanos();
         long passed = now - then;
         if (passed >= MIN_INTERVAL_NANOS) {
             long total = count.sum();

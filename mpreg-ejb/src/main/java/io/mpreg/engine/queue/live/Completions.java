@@ -1,13 +1,12 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.concurrent.SerialExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,22 +15,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class Completions implements Runnable {
+public final class Completions {
 
-    private static final int TURN = 1024;
+    private static final int TASKS_PER_TURN = 1024;
 
-    private final Executor executor;
-    private final ConfirmedBatches turns;
-    private final ConcurrentLinkedQueue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger count = new AtomicInteger();
+    private final SerialExecutor<Runnable> serial;
 
-    /**
-     * @param executor runs what the application does with outcomes
-     * @param turns says when to begin
-     */
-    public Completions(Executor executor, ConfirmedBatches turns) {
-        this.executor = executor;
-        this.turns = turns;
+    public Completions(Executor executor, ConfirmedBatches batches) {
+        Executor afterBatch = work -> batches.wake(() -> execute(executor, work));
+        this.serial =
+                new SerialExecutor<>(
+                        afterBatch,
+                        TASKS_PER_TURN,
+                        Integer.MAX_VALUE,
+                        new SerialExecutor.Handler<>() {});
     }
 
     /** The same outcome, for applications. */
@@ -39,37 +36,18 @@ public final class Completions implements Runnable {
         if (outcome.isDone()) {
             return outcome;
         }
-        ApplicationFuture<T> shown = new ApplicationFuture<>(outcome);
-        outcome.whenComplete((value, failure) -> later(() -> shown.settle(value, failure)));
-        return shown;
+        ApplicationFuture<T> future = new ApplicationFuture<>(outcome);
+        outcome.whenComplete((value, failure) -> serial.offer(() -> future.settle(value, failure)));
+        return future;
     }
 
-    private void later(Runnable task) {
-        waiting.add(task);
-        if (count.getAndIncrement() == 0) {
-            turns.wake(this::hand);
-        }
-    }
-
-    private void hand() {
+    private static void execute(Executor executor, Runnable work) {
         try {
-            executor.execute(this);
+            executor.execute(work);
         } catch (RuntimeException e) {
-            // The application is stopping and takes no more tasks; nobody waits but itself.
-            run();
-        }
-    }
-
-    @Override
-    public void run() {
-        int done = 0;
-        Runnable task;
-        while (done < TURN && (task = waiting.poll()) != null) {
-            task.run();
-            done++;
-        }
-        if (count.addAndGet(-done) > 0) {
-            hand();
+            // The application is stopping and accepts no more tasks; only the application itself
+            // waits.
+            work.run();
         }
     }
 

@@ -1,85 +1,90 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.concurrent.Gatherer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Lets what the store tells in one go take effect in one go: the messages that a force made safe
- * become visible under the lock of their queue once, and threads are woken when all of them are. A
- * thread that were woken for the first would find little, and be in the way of the others.
+ * Applies all confirmations of one force together: each queue takes its lock once, and threads are
+ * woken at the end. A consumer woken for the first message would find little work and compete for
+ * the lock.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; each has its own turn.
+ * <p><b>Threads.</b> Thread-safe; each thread has its own batch.
  */
 public final class ConfirmedBatches {
 
-    private final ThreadLocal<@Nullable Turn> current = new ThreadLocal<>();
+    private final Gatherer<Batch> gatherer = new Gatherer<>(Batch::new, Batch::wake);
 
-    /** Runs something that tells of what is stored; all effects are there when it returns. */
-    public void during(Runnable telling) {
-        if (current.get() != null) {
-            telling.run();
+    /**
+     * Runs the store's callbacks. All their effects have taken place when the outermost call
+     * returns.
+     */
+    public void during(Runnable callbacks) {
+        if (gatherer.current() != null) {
+            callbacks.run();
             return;
         }
-        Turn turn = new Turn();
-        current.set(turn);
-        try {
-            telling.run();
-        } finally {
-            try {
-                turn.show();
-            } finally {
-                current.remove();
-                turn.wake();
-            }
+        // Messages are accepted while the batch is open, so that it gathers their wake-ups too.
+        gatherer.during(
+                () -> {
+                    try {
+                        callbacks.run();
+                    } finally {
+                        Objects.requireNonNull(gatherer.current()).accept();
+                    }
+                });
+    }
+
+    /** Passes a stored message to its queue, with this thread's batch if it has one. */
+    void add(LiveQueue queue, PendingSend send) {
+        Batch batch = gatherer.current();
+        if (batch == null || batch.accepting) {
+            queue.accept(List.of(send));
+        } else {
+            batch.of(queue).add(send);
         }
     }
 
-    /** The messages of a queue that are to be shown when this thread's turn ends, if it has one. */
-    @Nullable List<PendingSend.Stored> arriving(LiveQueue queue) {
-        Turn turn = current.get();
-        return turn == null ? null : turn.of(queue);
-    }
-
-    /** Wakes somebody, now or when this thread's turn ends. */
+    /** Runs a wake-up, at the end of this thread's batch if it has one. */
     void wake(Runnable wake) {
-        Turn turn = current.get();
-        if (turn == null) {
+        Batch batch = gatherer.current();
+        if (batch == null) {
             wake.run();
         } else {
-            turn.wakes.add(wake);
+            batch.wakes.add(wake);
         }
     }
 
-    /** What one thread is told. */
-    private static final class Turn {
+    private record QueueSends(LiveQueue queue, List<PendingSend> sends) {}
 
-        private final List<Group> groups = new ArrayList<>(2);
+    private static final class Batch {
+        private final List<QueueSends> queues = new ArrayList<>(2);
         private final List<Runnable> wakes = new ArrayList<>(4);
+        private boolean accepting;
 
-        private record Group(LiveQueue queue, List<PendingSend.Stored> messages) {}
-
-        List<PendingSend.Stored> of(LiveQueue queue) {
-            for (int i = groups.size() - 1; i >= 0; i--) {
-                if (groups.get(i).queue == queue) {
-                    return groups.get(i).messages;
+        List<PendingSend> of(LiveQueue queue) {
+            for (int i = queues.size() - 1; i >= 0; i--) {
+                if (queues.get(i).queue == queue) {
+                    return queues.get(i).sends;
                 }
             }
-            Group made = new Group(queue, new ArrayList<>());
-            groups.add(made);
-            return made.messages;
+            QueueSends added = new QueueSends(queue, new ArrayList<>());
+            queues.add(added);
+            return added.sends;
         }
 
-        void show() {
-            each(groups, group -> group.queue.writer().show(group.messages));
+        void accept() {
+            accepting = true;
+            each(queues, one -> one.queue.accept(one.sends));
         }
 
         void wake() {
             each(wakes, Runnable::run);
         }
 
-        /* One that fails must not keep the others from what is theirs. */
+        /* A failure of one element must not stop the others. */
         private static <T> void each(List<T> all, Consumer<T> action) {
             RuntimeException failure = null;
             for (int i = 0; i < all.size(); i++) {

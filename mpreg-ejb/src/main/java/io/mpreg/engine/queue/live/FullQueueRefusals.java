@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.spi.RefusedStage;
-import io.mpreg.engine.queue.state.QueueAccounts;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class FullQueueRefusals {
     private static final int UNTIMED = 32;
 
     private final LiveQueue queue;
-    private final QueueAccounts ledger;
+    private final QueueCapacity capacity;
     private volatile @Nullable CachedRefusal messages;
     private volatile @Nullable CachedRefusal bytes;
     private volatile long looked;
@@ -40,9 +40,9 @@ final class FullQueueRefusals {
     /* How many may still do without the time. Not exact among threads, which does not matter. */
     private int untimed;
 
-    FullQueueRefusals(LiveQueue queue, QueueAccounts ledger) {
+    FullQueueRefusals(LiveQueue queue, QueueCapacity capacity) {
         this.queue = queue;
-        this.ledger = ledger;
+        this.capacity = capacity;
     }
 
     /** It holds as many messages as it may: what the sender gets. */
@@ -53,11 +53,11 @@ final class FullQueueRefusals {
             untimed = left - 1;
             return said.outcome;
         }
-        long now = queue.hub().now();
+        long now = queue.shared().now();
         untimed = now - looked <= DENSE_MS ? UNTIMED : 0;
         looked = now;
         if (said == null || said.isOld(now)) {
-            said = new CachedRefusal(refusal("messages", ledger.messages.limit()), now);
+            said = new CachedRefusal(refusal("messages", capacity.messages().limit()), now);
             messages = said;
         }
         return said.outcome;
@@ -70,10 +70,10 @@ final class FullQueueRefusals {
 
     /** It holds as many bytes as it may. */
     RefusedStage<SendReceipt> ofBytes() {
-        long now = queue.hub().now();
+        long now = queue.shared().now();
         CachedRefusal said = bytes;
         if (said == null || said.isOld(now)) {
-            said = new CachedRefusal(refusal("bytes", ledger.bytes.limit()), now);
+            said = new CachedRefusal(refusal("bytes", capacity.bytes().limit()), now);
             bytes = said;
         }
         return said.outcome;
@@ -86,7 +86,7 @@ final class FullQueueRefusals {
     }
 
     private long retryAfterMs() {
-        double leaving = ledger.messages.taken() * PART;
+        double leaving = capacity.messages().taken() * PART;
         double seconds = leaving / queue.rate().perSecond();
         return (long) Math.max(MIN_RETRY_MS, Math.min(MAX_RETRY_MS, seconds * 1_000));
     }

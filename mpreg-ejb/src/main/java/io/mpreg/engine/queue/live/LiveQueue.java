@@ -7,16 +7,14 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.queue.QueueInspector;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerGroup;
-import io.mpreg.engine.queue.state.ConsumerGroups;
-import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.queue.state.QueueState;
@@ -24,13 +22,12 @@ import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One queue at work: takes messages, hands them to consumers, and settles them.
@@ -47,13 +44,16 @@ public final class LiveQueue {
 
     private static final Duration RETRY = Duration.ofMillis(250);
 
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final int number;
     private final String name;
     private final QueueSettings settings;
     private final QueueTopics topics;
-    private final ConsumerGroups groups;
-    private final QueueState stock;
+
+    private final QueueState state;
+    private final QueueCapacity capacity;
+    private final QueueTimer timer;
+    private final FullQueueRefusals refusals;
     private final ReentrantLock lock = new ReentrantLock();
     private final QueueBindings bindings;
     private final ReentrantLock saving = new ReentrantLock();
@@ -65,22 +65,42 @@ public final class LiveQueue {
     /** Whether the store had no space for the queue as it is now. */
     private volatile boolean unsaved;
 
-    public LiveQueue(QueueContext hub, int number, String name, QueueSettings settings) {
-        this.hub = hub;
-        this.number = number;
-        this.name = name;
-        this.settings = settings;
+    LiveQueue(QueueContext shared, StoredQueue stored) {
+        this.shared = shared;
+        this.number = stored.number();
+        this.name = stored.name();
+        this.settings = stored.settings();
         this.topics = new QueueTopics(name);
-        this.groups = new ConsumerGroups(QueueState.byPriority(settings), settings.singleActive());
-        this.stock = new QueueState(hub, number, settings, groups, this::tick);
-        this.bindings = new QueueBindings(hub.router, name);
-        this.rate = new AcknowledgeRate(hub);
-        this.writer = new QueueWriter(this, stock.ledger);
+        this.capacity =
+                new QueueCapacity(
+                        shared.contentMemory, settings.maxDepth(), shared.settings.maxBytes());
+        this.state =
+                new QueueState(
+                        stored,
+                        shared.settings,
+                        capacity,
+                        shared.now(),
+                        shared.random.nextLong(1L << 40));
+        this.timer = new QueueTimer(shared, this::tick);
+        this.bindings = new QueueBindings(shared.router, name);
+        this.rate = new AcknowledgeRate(shared);
+        this.refusals = new FullQueueRefusals(this, capacity);
+        this.writer = new QueueWriter(this, capacity, refusals);
         this.settlements = new Settlements(this);
     }
 
-    public QueueContext hub() {
-        return hub;
+    /** Creates and stores a new queue, with one unnamed consumer group. */
+    public static LiveQueue create(
+            QueueContext shared, int number, String name, QueueSettings settings) {
+        List<StoredQueue.StoredGroup> groups =
+                List.of(new StoredQueue.StoredGroup(0, Optional.empty()));
+        StoredQueue stored = new StoredQueue(number, name, settings, false, groups, List.of());
+        shared.store.save(stored);
+        return new LiveQueue(shared, stored);
+    }
+
+    public QueueContext shared() {
+        return shared;
     }
 
     public int number() {
@@ -108,8 +128,8 @@ public final class LiveQueue {
     }
 
     /** By what messages are known; its keys may be asked for without the lock. */
-    Deduplication seen() {
-        return stock.seen;
+    Deduplication deduplication() {
+        return state.deduplication();
     }
 
     public Settlements settlements() {
@@ -120,33 +140,89 @@ public final class LiveQueue {
         return rate;
     }
 
-    /** Lets somebody look at, or change, the stock under the lock, and does what follows. */
-    public <T> T with(BiFunction<QueueState, QueueEffects, T> action) {
-        return with(QueueStore.Progress.IGNORED, action);
+    /** Runs one step of the state machine under the lock, then carries out its effects. */
+    public void run(Consumer<QueueState> command) {
+        beginStep();
+        try {
+            command.accept(state);
+        } finally {
+            endStep(QueueStore.Progress.IGNORED);
+        }
     }
 
-    /**
-     * The same.
-     *
-     * @param progress learns when what follows is as safe as the queue says
-     */
-    <T> T with(QueueStore.Progress progress, BiFunction<QueueState, QueueEffects, T> action) {
-        QueueEffects after = new QueueEffects(hub.events);
-        T result;
-        lock.lock();
+    /** Runs a step that has a result. */
+    public <T> T call(Function<QueueState, T> command) {
+        return call(QueueStore.Progress.IGNORED, command);
+    }
+
+    /** Runs a step, and notifies {@code progress} when its store writes are durable. */
+    <T> T call(QueueStore.Progress progress, Function<QueueState, T> command) {
+        beginStep();
         try {
-            result = action.apply(stock, after);
+            return command.apply(state);
+        } finally {
+            endStep(progress);
+        }
+    }
+
+    private void beginStep() {
+        long millis = shared.millis();
+        long now = shared.now();
+        lock.lock();
+        // The clock is read before the lock, so an earlier step may have had a later time.
+        state.begin(Math.max(now, state.now()), millis);
+    }
+
+    private void endStep(QueueStore.Progress progress) {
+        QueueEffects effects;
+        long[] sequences;
+        try {
+            effects = state.end();
+            sequences = shared.events.reserve(effects.failures().size());
         } finally {
             lock.unlock();
         }
-        carryOut(after, progress);
-        return result;
+        try {
+            effects.writeTo(shared.store, settings.durability(), progress);
+            if (effects.savesQueue()) {
+                save();
+            }
+            // A failure is reported before the redelivery that it causes.
+            for (int i = 0; i < sequences.length; i++) {
+                report(effects.failures().get(i), sequences[i]);
+            }
+        } finally {
+            if (effects.nextTick() != Deadlines.NEVER) {
+                timer.fireBy(effects.nextTick());
+            }
+            effects.wakeAll();
+        }
     }
 
-    /** Begins as a new queue. */
-    public void begin() {
-        groups.add(0, null, hub.now());
-        store();
+    /** Makes stored messages deliverable in one step, then confirms them to their senders. */
+    void accept(List<PendingSend> sends) {
+        for (int i = 0; i < sends.size(); i++) {
+            shared.events.enqueued(topics, sends.get(i).message);
+        }
+        refusals.changed();
+        beginStep();
+        try {
+            for (int i = 0; i < sends.size(); i++) {
+                PendingSend send = sends.get(i);
+                state.accept(send.ref, send.message, send.size, send.since, send.addressees);
+            }
+        } finally {
+            endStep(QueueStore.Progress.IGNORED);
+        }
+        for (int i = 0; i < sends.size(); i++) {
+            PendingSend send = sends.get(i);
+            send.outcome.complete(
+                    new SendReceipt(
+                            send.message.head().id(),
+                            QueueEvents.correlation(send.message),
+                            false,
+                            send.durability));
+        }
     }
 
     /**
@@ -169,14 +245,14 @@ public final class LiveQueue {
                         e.getMessage());
             }
             unsaved = true;
-            hub.platform.timers().schedule(RETRY, this::saveAgain);
+            shared.platform.timers().schedule(RETRY, this::saveAgain);
         }
     }
 
     private void saveAgain() {
         if (unsaved && !closed) {
             try {
-                hub.platform.workers().execute(this::save);
+                shared.platform.workers().execute(this::save);
             } catch (RejectedExecutionException e) {
                 LOG.log(Logger.Level.DEBUG, "the node stops before there is space", e);
             }
@@ -186,22 +262,18 @@ public final class LiveQueue {
     private void store() {
         saving.lock();
         try {
-            StoredQueue now;
-            lock.lock();
-            try {
-                now =
-                        new StoredQueue(
-                                number,
-                                name,
-                                settings,
-                                stock.paused,
-                                groups.stored(),
-                                bindings.all());
-            } finally {
-                lock.unlock();
-            }
+            StoredQueue current =
+                    call(
+                            s ->
+                                    new StoredQueue(
+                                            number,
+                                            name,
+                                            settings,
+                                            s.groups().isPaused(),
+                                            s.groups().stored(),
+                                            bindings.all()));
             if (!closed) {
-                hub.store.save(now);
+                shared.store.save(current);
             }
             unsaved = false;
         } finally {
@@ -211,11 +283,11 @@ public final class LiveQueue {
 
     /** Who gets a message that is sent now, one bit each. */
     public long receivers() {
-        return groups.mask();
+        return state.groups().mask();
     }
 
     public MessageContent read(long ref) {
-        return hub.store.read(ref);
+        return shared.store.read(ref);
     }
 
     public LocalConsumer attach(
@@ -227,131 +299,42 @@ public final class LiveQueue {
         checkOpen();
         String groupName = spec.group().orElse("");
         // The group is stored before it gets anything.
-        with((s, after) -> groups.join(groupName, name, hub.now(), after));
-        return with(
-                (s, after) -> {
-                    ConsumerGroup group = groups.join(groupName, name, hub.now(), after);
-                    groups.admit(group, spec.exclusive(), name);
+        run(s -> s.groups().join(groupName));
+        return call(
+                s -> {
+                    ConsumerGroup group = s.groups().join(groupName);
                     LocalConsumer consumer =
                             new LocalConsumer(this, group, id, spec, client, type, listener);
-                    group.consumers.add(consumer);
-                    stock.addressing.arrived(consumer, after);
-                    stock.directing.arrived(consumer, after);
-                    after.wake(consumer);
+                    s.attach(consumer);
                     return consumer;
                 });
     }
 
-    /** Ends a consumer, or gives back what one still has that was closed before. */
-    void detach(LocalConsumer consumer, ConsumerEnd how) {
-        with(
-                (s, after) -> {
-                    if (consumer.gone) {
-                        if (!how.settles) {
-                            s.giveBack(consumer, any -> true, after);
-                        }
-                        return false;
-                    }
-                    consumer.gone = true;
-                    consumer.mayReturn = how.mayReturn;
-                    consumer.activity = LocalConsumer.Activity.BUSY;
-                    ConsumerGroup group = consumer.group;
-                    boolean first = group.consumers.indexOf(consumer) == 0;
-                    group.consumers.remove(consumer);
-                    group.idle.remove(consumer);
-                    s.giveBack(consumer, d -> !how.settles || d.handedAt < 0, after);
-                    while (consumer.pollUrgent() != null) {
-                        s.counts.dropped++;
-                    }
-                    s.addressing.departed(consumer, after);
-                    if (group.consumers.isEmpty()) {
-                        group.emptySince = hub.now();
-                        s.alarm.fireBy(groups.nextEnd(Deadlines.millis(hub.settings.groupTime())));
-                    } else if (first && settings.singleActive()) {
-                        group.consumers.get(0).ready();
-                        groups.wake(group.consumers.get(0), after);
-                    }
-                    s.wakeAll(group, after);
-                    return true;
-                });
-    }
-
-    /** Takes a delivery back that nobody has worked on; false if it was settled before. */
-    boolean giveBack(LocalDelivery delivery) {
-        return with(
-                (s, after) -> {
-                    if (!delivery.isSettleable() || !s.close(delivery, after)) {
-                        return false;
-                    }
-                    s.returned(delivery, after);
-                    return true;
-                });
-    }
-
-    void request(LocalConsumer consumer, int more) {
-        with(
-                (s, after) -> {
-                    consumer.allow(more);
-                    groups.credited(consumer, s.paused, after);
-                    return true;
-                });
-    }
-
     int take(LocalConsumer consumer, LocalDelivery[] into) {
-        QueueEffects after = new QueueEffects(hub.events);
-        int count;
-        lock.lock();
+        beginStep();
         try {
-            count = stock.take(consumer, into, after);
+            return state.take(consumer, into);
         } finally {
-            lock.unlock();
+            endStep(QueueStore.Progress.IGNORED);
         }
-        carryOut(after, QueueStore.Progress.IGNORED);
-        return count;
     }
 
-    /** A consumer's executor takes no tasks at present: others have to do its work. */
+    /** Suspends a consumer for a moment, because its executor has refused a task. */
     void refused(LocalConsumer consumer) {
-        with(
-                (s, after) -> {
-                    consumer.activity = LocalConsumer.Activity.REFUSED;
-                    s.wakeAll(after);
-                    return true;
-                });
-        hub.platform.timers().schedule(RETRY, () -> retry(consumer));
-    }
-
-    private void retry(LocalConsumer consumer) {
-        with(
-                (s, after) -> {
-                    if (!consumer.gone && consumer.activity == LocalConsumer.Activity.REFUSED) {
-                        consumer.activity = LocalConsumer.Activity.BUSY;
-                        after.wake(consumer);
-                    }
-                    return true;
-                });
+        run(s -> s.groups().refused(consumer));
+        shared.platform.timers().schedule(RETRY, () -> run(s -> s.groups().retry(consumer)));
     }
 
     public void pause(boolean paused) {
-        with(
-                (s, after) -> {
-                    s.paused = paused;
-                    groups.all().forEach(group -> group.consumers.forEach(LocalConsumer::ready));
-                    s.wakeAll(after);
-                    return true;
-                });
+        run(s -> s.groups().pause(paused));
         save();
     }
 
-    /** Ends deliveries and sending; what is held stays in the store. */
+    /** Stops deliveries and sends. The messages stay in the store. */
     public void close() {
         closed = true;
-        with(
-                (s, after) -> {
-                    s.paused = true;
-                    s.alarm.off();
-                    return true;
-                });
+        run(s -> s.groups().pause(true));
+        timer.off();
         bindings.clear();
     }
 
@@ -359,61 +342,24 @@ public final class LiveQueue {
         return closed;
     }
 
-    /** Everyone who consumes at present. */
     public List<LocalConsumer> consumers() {
-        return with(
-                (s, after) -> groups.all().stream().flatMap(g -> g.consumers.stream()).toList());
+        return call(s -> s.groups().consumers()).stream().map(LocalConsumer.class::cast).toList();
     }
 
     /** How many messages wait or are in flight. */
     public long load() {
-        return stock.ledger.messages.taken();
-    }
-
-    /** Gives up everything it holds, and returns what the store has of it. */
-    public long[] discard() {
-        return with(
-                (s, after) -> {
-                    s.discarded = true;
-                    s.ledger.close();
-                    Set<Long> refs = new HashSet<>();
-                    Predicate<Copy> add = entry -> refs.add(entry.ref) || true;
-                    QueueInspector.eachLine(s, line -> line.forEach(add));
-                    s.homeless.forEach(add::test);
-                    s.absent.forEach(add);
-                    s.agenda.allDelayed().forEach(add::test);
-                    s.dead.select(dead -> add.test(dead.copy()), Integer.MAX_VALUE);
-                    return refs.stream().mapToLong(Long::longValue).toArray();
-                });
+        return capacity.messages().taken();
     }
 
     private void tick() {
         if (!closed) {
-            with(
-                    (s, after) -> {
-                        s.tick(after);
-                        return true;
-                    });
+            timer.fired();
+            run(QueueState::tick);
         }
     }
 
-    private void carryOut(QueueEffects after, QueueStore.Progress progress) {
-        try {
-            after.carryOut(hub.store, settings.durability(), progress);
-            if (after.changed) {
-                save();
-            }
-            // Told before the next delivery, which is its consequence.
-            for (QueueEffects.FailedDelivery setback : after.setbacks()) {
-                report(setback);
-            }
-        } finally {
-            after.wakeAll();
-        }
-    }
-
-    private void report(QueueEffects.FailedDelivery setback) {
-        LocalDelivery delivery = setback.delivery();
+    private void report(QueueEffects.FailedDelivery failure, long sequence) {
+        LocalDelivery delivery = (LocalDelivery) failure.delivery();
         MessageContent content;
         try {
             content = delivery.content();
@@ -424,19 +370,19 @@ public final class LiveQueue {
                     LogText.of(e));
             return;
         }
-        if (setback.error().isEmpty()) {
-            hub.events.returned(topics, delivery, content, setback.place());
+        if (failure.error().isEmpty()) {
+            shared.events.returned(topics, delivery, content, sequence);
             return;
         }
-        String error = setback.error().get();
-        boolean dead = setback.burial().isPresent();
+        String error = failure.error().get();
+        boolean dead = failure.cause().isPresent();
         if (!dead) {
-            hub.events.requeued(topics, delivery, content, error, setback.place());
+            shared.events.requeued(topics, delivery, content, error, sequence);
         }
-        hub.events.failed(topics, delivery, content, error);
+        shared.events.failed(topics, delivery, content, error);
         if (dead && settings.deadLetter()) {
-            DeadLetterCause burial = setback.burial().get();
-            hub.events.deadLettered(topics, delivery.messageId(), content, burial, setback.place());
+            DeadLetterCause cause = failure.cause().get();
+            shared.events.deadLettered(topics, delivery.messageId(), content, cause, sequence);
         }
     }
 

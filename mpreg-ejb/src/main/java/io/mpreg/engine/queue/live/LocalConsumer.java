@@ -9,24 +9,23 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerGroup;
-import io.mpreg.engine.queue.state.ConsumerIdKind;
+import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.Copy;
-import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.queue.state.ReadyCopies;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -37,31 +36,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Nothing is taken before there is a thread, so an executor that refuses loses nothing.
  */
-public final class LocalConsumer implements Consumer, Runnable {
-
-    /** What a consumer is at. */
-    public enum Activity {
-        /** It has a thread, or will get one. */
-        BUSY,
-        /** It waits for something to take. */
-        IDLE,
-        /** It waits until some of its deliveries are settled. */
-        STALLED,
-        /** It waits for its executor to take a task again. */
-        REFUSED
-    }
+public final class LocalConsumer extends ConsumerState implements Consumer, CooperativeTask {
 
     private static final Logger LOG = System.getLogger(LocalConsumer.class.getName());
     private static final int BATCH = 32;
-    private static final int TURN = 1024;
+    private static final int DELIVERIES_PER_TURN = 1024;
     private static final int SAMPLED = 15;
-    private static final int MOST_CREDIT = 1 << 20;
 
     public final LiveQueue live;
     final Map<String, String> details;
     private final String id;
-    private final ConsumerName receiver;
-    private final ConsumerIdKind identity;
+
     private final ConsumerSpec spec;
     private final ClientContext context;
     private final Completions completions;
@@ -69,29 +54,12 @@ public final class LocalConsumer implements Consumer, Runnable {
     private final DeliveryListener<Object> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    // Guarded by the queue's lock.
-    public final ReadyCopies line;
-    final ArrayDeque<LocalDelivery> urgent = new ArrayDeque<>(0);
-    public final Set<Copy.Directed> copies = new HashSet<>(0);
-    public final ConsumerGroup group;
-    public Activity activity = Activity.BUSY;
-    public int unsettled;
-    public volatile boolean gone;
-
-    /** Of one that has gone: whether what is for it in particular waits for it. */
-    public boolean mayReturn;
-
-    private int limit;
-
-    /** Since when it could take a message if there were one, by the time in queues. */
-    private volatile long ready;
-
     // Of the one task that delivers.
     private final LocalDelivery[] batch = new LocalDelivery[BATCH];
     private final ReadAhead ahead;
     private int handed;
     private final Object quiet = new Object();
-    private final Runnable waking = () -> hand(this);
+    private final Runnable waking = () -> resume(this);
     private @Nullable Thread runner;
 
     LocalConsumer(
@@ -102,21 +70,20 @@ public final class LocalConsumer implements Consumer, Runnable {
             Client client,
             Type type,
             DeliveryListener<Object> listener) {
+        super(
+                group,
+                new ConsumerName(spec.group().orElse(""), id),
+                spec.id().map(ConsumerIdKind::of).orElse(ConsumerIdKind.NONE),
+                spec.exclusive(),
+                prefetch(spec, live.shared().settings));
         this.live = live;
-        this.group = group;
         this.id = id;
-        this.receiver = new ConsumerName(spec.group().orElse(""), id);
-        this.identity = spec.id().map(ConsumerIdKind::of).orElse(ConsumerIdKind.NONE);
         this.spec = spec;
         this.context = client.context();
         this.completions = client.completions();
         this.type = type;
         this.listener = listener;
-        this.line = new ReadyCopies(QueueState.byPriority(live.settings()));
-        int asked = spec.prefetch() > 0 ? spec.prefetch() : live.hub().settings.prefetch();
-        this.limit = Math.min(asked, ConsumerSpec.MOST_PREFETCH);
-        this.ahead = new ReadAhead(live.hub(), BATCH);
-        this.ready = live.hub().now();
+        this.ahead = new ReadAhead(live.shared(), BATCH);
         this.details = Map.of("queue", live.name(), "consumer", id);
     }
 
@@ -133,20 +100,6 @@ public final class LocalConsumer implements Consumer, Runnable {
         return id;
     }
 
-    public boolean isExclusive() {
-        return spec.exclusive();
-    }
-
-    /** By what it is told from other consumers. */
-    public ConsumerName receiver() {
-        return receiver;
-    }
-
-    /** Whether it may come back. */
-    public ConsumerIdKind identity() {
-        return identity;
-    }
-
     @Override
     public String queue() {
         return live.name();
@@ -157,7 +110,7 @@ public final class LocalConsumer implements Consumer, Runnable {
         if (deliveries < 1) {
             throw MpregRequestException.field("n", "it must be at least 1, was " + deliveries);
         }
-        live.request(this, deliveries);
+        live.run(s -> s.groups().addCredit(this, deliveries));
     }
 
     @Override
@@ -172,74 +125,55 @@ public final class LocalConsumer implements Consumer, Runnable {
 
     /** Ends it, and waits a bounded time for its listener. */
     public void end(ConsumerEnd how) {
-        live.detach(this, how);
+        live.run(s -> s.detach(this, how));
         awaitListener();
         ended.complete(null);
     }
 
     /** Ends it because its queue was deleted. */
     public void deleted() {
-        live.detach(this, ConsumerEnd.DELETED);
+        live.run(s -> s.detach(this, ConsumerEnd.DELETED));
         awaitListener();
         MpregException why =
                 MpregException.of(
                         ErrorCode.NOT_FOUND,
                         "queue '" + queue() + "' was deleted, and with it consumer '" + id + "'",
                         Map.of("queue", queue(), "consumer", id));
-        Runnable tell = () -> ended.completeExceptionally(why);
+        Runnable fail = () -> ended.completeExceptionally(why);
         try {
-            context.callbacks().execute(tell);
+            context.callbacks().execute(fail);
         } catch (RuntimeException e) {
             // Its application takes no more tasks.
-            tell.run();
+            fail.run();
         }
     }
 
-    /** Keeps a message for it that cannot wait; under the queue's lock. */
-    void hold(LocalDelivery delivery) {
-        urgent.addLast(delivery);
-        live.hub().urgent.force(LocalDelivery.held(delivery.content()));
+    @Override
+    protected LocalDelivery newDelivery(Copy copy, long number) {
+        return new LocalDelivery(this, copy, number);
     }
 
-    /** The next message that cannot wait; under the queue's lock. */
-    public @Nullable LocalDelivery pollUrgent() {
-        LocalDelivery next = urgent.pollFirst();
-        if (next != null) {
-            QueueContext hub = live.hub();
-            hub.urgent.release(LocalDelivery.held(next.content()));
-            hub.urgentBooked.adjustTo(hub.urgent.taken());
-        }
-        return next;
+    @Override
+    protected LocalDelivery newUrgentDelivery(StoredMessage message, long number, long now) {
+        return new LocalDelivery(this, number, message, now);
     }
 
-    /** It can take a message from now on. */
-    public void ready() {
-        ready = live.hub().now();
-    }
-
-    /** How many more deliveries it may have; under the queue's lock. */
-    public int credit() {
-        return limit - unsettled;
-    }
-
-    void allow(int more) {
-        limit = (int) Math.min(MOST_CREDIT, (long) limit + more);
-    }
-
-    public boolean hasRoomNow() {
-        return urgent.size() < limit;
+    private static int prefetch(ConsumerSpec spec, QueueEngineSettings defaults) {
+        int asked = spec.prefetch() > 0 ? spec.prefetch() : defaults.prefetch();
+        return Math.min(asked, ConsumerSpec.MOST_PREFETCH);
     }
 
     public <T> CompletionStage<T> forApplication(CompletableFuture<T> outcome) {
         return completions.forApplication(outcome);
     }
 
-    /** Gives the consumer a thread, soon; called without locks. */
-    public void wake() {
-        live.hub().batches.wake(waking);
+    @Override
+    protected void wake() {
+        live.shared().batches.wake(waking);
     }
 
-    private boolean hand(Runnable turn) {
+    @Override
+    public boolean resume(Runnable turn) {
         try {
             context.callbacks().execute(turn);
             return true;
@@ -251,19 +185,8 @@ public final class LocalConsumer implements Consumer, Runnable {
     }
 
     @Override
-    public void run() {
-        NextTurn next;
-        do {
-            if (!deliverSome()) {
-                return;
-            }
-            next = new NextTurn(this);
-        } while (hand(next) && next.cameBack());
-    }
-
-    /* False if there is nothing to deliver at present. */
-    private boolean deliverSome() {
-        for (int left = TURN; left > 0; ) {
+    public boolean step() {
+        for (int left = DELIVERIES_PER_TURN; left > 0; ) {
             int count = live.take(this, batch);
             if (count == 0) {
                 return false;
@@ -273,7 +196,7 @@ public final class LocalConsumer implements Consumer, Runnable {
                 ahead.read(batch, count);
                 for (int i = 0; i < count; i++) {
                     LocalDelivery delivery = batch[i];
-                    if (!delivery.settled && !gone) {
+                    if (!delivery.isSettled() && !isGone()) {
                         deliver(delivery, i == 0);
                     }
                 }
@@ -282,7 +205,7 @@ public final class LocalConsumer implements Consumer, Runnable {
                 setRunner(null);
             }
             left -= count;
-            ready();
+            markAvailable(live.shared().now());
         }
         return true;
     }
@@ -290,7 +213,7 @@ public final class LocalConsumer implements Consumer, Runnable {
     private void setRunner(@Nullable Thread thread) {
         synchronized (quiet) {
             runner = thread;
-            if (gone && thread == null) {
+            if (isGone() && thread == null) {
                 quiet.notifyAll();
             }
         }
@@ -309,20 +232,22 @@ public final class LocalConsumer implements Consumer, Runnable {
             live.settlements().unreadable(delivery, reason(e));
             return;
         }
-        delivery.handedAt = live.hub().platform.clock().nanos();
-        if (gone) {
+        delivery.handed(live.shared().platform.clock().nanos());
+        if (isGone()) {
             // Whoever ended it may have taken the delivery for one that the listener has.
-            live.giveBack(delivery);
+            live.run(s -> s.giveBack(delivery));
             return;
         }
         long waited =
                 first
-                        ? delivery.waited(delivery.handedAt / QueueContext.NANOS_PER_MILLI, ready)
+                        ? delivery.waited(
+                                delivery.handedAt() / QueueContext.NANOS_PER_MILLI,
+                                availableSince())
                         : -1;
-        live.hub().events.delivered(live.topics(), delivery, content, waited);
+        live.shared().events.delivered(live.topics(), delivery, content, waited);
         // Tells the router now and then how long messages take.
         if ((handed++ & SAMPLED) == 0 && waited >= 0) {
-            live.hub().router.measured(TrafficClass.QUEUE, waited);
+            live.shared().router.measured(TrafficClass.QUEUE, waited);
         }
         try {
             delivery.body(body(content.payload()));
@@ -348,7 +273,7 @@ public final class LocalConsumer implements Consumer, Runnable {
                     Logger.Level.DEBUG,
                     "consumer '" + LogText.of(id) + "' refuses a message",
                     LogText.of(e));
-            live.settlements().refuse(delivery, Refusal.requeue(reason(e)));
+            live.settlements().reject(delivery, Refusal.requeue(reason(e)));
         } finally {
             Correlation.leave(before);
         }
@@ -364,11 +289,11 @@ public final class LocalConsumer implements Consumer, Runnable {
     }
 
     private void awaitListener() {
-        long end = Deadlines.after(live.hub().now(), live.hub().settings.quietTime());
+        long end = Deadlines.after(live.shared().now(), live.shared().settings.quietTime());
         boolean interrupted = false;
         synchronized (quiet) {
             while (runner != null && runner != Thread.currentThread()) {
-                long left = end - live.hub().now();
+                long left = end - live.shared().now();
                 if (left <= 0) {
                     LOG.log(
                             Logger.Level.WARNING,
@@ -385,33 +310,6 @@ public final class LocalConsumer implements Consumer, Runnable {
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** A turn after a turn; an executor that runs tasks at once must not nest them. */
-    private static final class NextTurn implements Runnable {
-        private final LocalConsumer consumer;
-        private final Thread from = Thread.currentThread();
-        private boolean handed;
-        private boolean back;
-
-        NextTurn(LocalConsumer consumer) {
-            this.consumer = consumer;
-        }
-
-        @Override
-        public void run() {
-            if (Thread.currentThread() == from && !handed) {
-                back = true;
-            } else {
-                consumer.run();
-            }
-        }
-
-        /** Whether the executor ran this at once, so that everything is still to be done. */
-        boolean cameBack() {
-            handed = true;
-            return back;
         }
     }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.DeliveryState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** One delivery of a queue of this node. Its links and its end are guarded by the queue's lock. */
-public final class LocalDelivery implements Delivery<Object> {
+public final class LocalDelivery extends DeliveryState implements Delivery<Object> {
 
     private static final int RADIX = 36;
 
@@ -27,23 +28,10 @@ public final class LocalDelivery implements Delivery<Object> {
     /** About what a message takes besides its payload. */
     private static final int OVERHEAD = 256;
 
-    public final LocalConsumer consumer;
-    public final long number;
-    private final @Nullable Copy copy;
     private final Ulid messageId;
     private final long sentAt;
     private final int attempt;
     private final int since;
-
-    // Guarded by the queue's lock; settled is also read without it.
-    public volatile boolean settled;
-    public long deadline;
-    public boolean extended;
-    public @Nullable LocalDelivery before;
-    public @Nullable LocalDelivery after;
-
-    /** When the listener got it, in nanoseconds of the clock; negative before. */
-    public volatile long handedAt = -1;
 
     private volatile @Nullable MessageContent content;
 
@@ -52,16 +40,13 @@ public final class LocalDelivery implements Delivery<Object> {
 
     private volatile @Nullable Object body;
 
-    public LocalDelivery(LocalConsumer consumer, Copy entry, long number, long deadline) {
-        this.consumer = consumer;
-        this.copy = entry;
-        this.number = number;
-        this.deadline = deadline;
-        this.messageId = entry.id();
-        this.sentAt = entry.sentAt;
-        this.attempt = entry.failed + 1;
-        this.since = entry.since;
-        this.content = entry.cached;
+    public LocalDelivery(LocalConsumer consumer, Copy copy, long number) {
+        super(consumer, copy, number);
+        this.messageId = copy.id();
+        this.sentAt = copy.sentAt();
+        this.attempt = copy.failures() + 1;
+        this.since = copy.since();
+        this.content = copy.cached();
     }
 
     /**
@@ -70,9 +55,7 @@ public final class LocalDelivery implements Delivery<Object> {
      * @param since when the queue took the message, by its own time
      */
     LocalDelivery(LocalConsumer consumer, long number, StoredMessage message, long since) {
-        this.consumer = consumer;
-        this.copy = null;
-        this.number = number;
+        super(consumer, null, number);
         this.messageId = message.head().id();
         this.sentAt = message.head().sentAt();
         this.attempt = 1;
@@ -81,20 +64,17 @@ public final class LocalDelivery implements Delivery<Object> {
     }
 
     /** About how many bytes a message takes that only the heap holds. */
-    static int held(MessageContent content) {
+    static int heapBytes(MessageContent content) {
         return OVERHEAD + content.payload().size();
     }
 
-    /** What is delivered. */
-    public Copy copy() {
-        if (copy == null) {
-            throw new IllegalStateException("nothing is to be settled here");
-        }
-        return copy;
+    @Override
+    protected int heapBytes() {
+        return heapBytes(content());
     }
 
-    boolean isSettleable() {
-        return copy != null;
+    public LocalConsumer consumer() {
+        return (LocalConsumer) holder();
     }
 
     /**
@@ -107,9 +87,9 @@ public final class LocalDelivery implements Delivery<Object> {
     long waited(long now, long ready) {
         boolean plain =
                 attempt == 1
-                        && (copy == null
-                                || copy.terms.notBefore() == 0
-                                        && copy.terms.orderingKey().isEmpty());
+                        && (!hasCopy()
+                                || copy().terms().notBefore() == 0
+                                        && copy().terms().orderingKey().isEmpty());
         long waited = Integer.toUnsignedLong((int) now - since);
         return plain && waited <= now - ready ? waited : -1;
     }
@@ -118,7 +98,7 @@ public final class LocalDelivery implements Delivery<Object> {
     MessageContent content() {
         MessageContent known = content;
         if (known == null || bare) {
-            known = consumer.live.read(copy().ref);
+            known = consumer().live.read(copy().ref());
             content = known;
             bare = false;
         }
@@ -134,7 +114,7 @@ public final class LocalDelivery implements Delivery<Object> {
     /** Lets go of a long payload as long as the store has it. */
     public void unload() {
         MessageContent known = content;
-        if (copy != null && !bare && known != null && known.payload().size() >= LONG) {
+        if (hasCopy() && !bare && known != null && known.payload().size() >= LONG) {
             bare = true;
             content = new MessageContent(known.topic(), known.headers(), NOTHING);
             body = null;
@@ -167,12 +147,14 @@ public final class LocalDelivery implements Delivery<Object> {
 
     @Override
     public String id() {
-        return Integer.toString(consumer.live.number(), RADIX) + '-' + Long.toString(number, RADIX);
+        return Integer.toString(consumer().live.number(), RADIX)
+                + '-'
+                + Long.toString(number(), RADIX);
     }
 
     @Override
     public String queue() {
-        return consumer.queue();
+        return consumer().queue();
     }
 
     @Override
@@ -212,16 +194,16 @@ public final class LocalDelivery implements Delivery<Object> {
 
     @Override
     public CompletionStage<Boolean> ack() {
-        return consumer.forApplication(consumer.live.settlements().acknowledge(this));
+        return consumer().forApplication(consumer().live.settlements().acknowledge(this));
     }
 
     @Override
     public CompletionStage<Boolean> nack(Refusal refusal) {
-        return consumer.forApplication(consumer.live.settlements().refuse(this, refusal));
+        return consumer().forApplication(consumer().live.settlements().reject(this, refusal));
     }
 
     @Override
     public CompletionStage<Boolean> extend(Duration time) {
-        return consumer.forApplication(consumer.live.settlements().extend(this, time));
+        return consumer().forApplication(consumer().live.settlements().extend(this, time));
     }
 }

@@ -1,15 +1,13 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.spi.Addressee;
-import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import java.util.ArrayList;
+import io.mpreg.engine.queue.state.Deduplication;
+import io.mpreg.engine.queue.state.PendingAddressees;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -38,99 +36,52 @@ public final class PendingSend implements QueueStore.Progress {
 
     private final LiveQueue queue;
 
-    /** Addressees that gave up being one meanwhile; guarded by the queue's lock. */
-    private @Nullable List<ConsumerName> left;
+    /** Null unless the message is a BROADCAST or QUORUM. */
+    @Nullable PendingAddressees addressees;
 
-    /** What has to be done between the storing of the message and the first sight of it. */
-    private final @Nullable Runnable between;
+    // Set when the store confirms the message.
+    long ref;
+    Durability durability = Durability.MEMORY;
+
+    /** What has to be done onStored the storing of the message and the first sight of it. */
+    private final @Nullable Runnable onStored;
 
     PendingSend(
             LiveQueue queue,
             StoredMessage message,
             int size,
             List<DedupeKey> keys,
-            @Nullable Runnable between) {
+            @Nullable Runnable onStored) {
         this.queue = queue;
-        this.since = queue.hub().now();
-        this.between = between;
+        this.since = queue.shared().now();
+        this.onStored = onStored;
         this.message = message;
         this.size = size;
         this.keys = keys;
     }
 
-    /** Gives the message those for whom it waits. */
-    public void address(List<Addressee> who) {
-        message = message.to(who);
-        left = new ArrayList<>(0);
+    void address(PendingAddressees chosen) {
+        addressees = chosen;
+        message = message.to(chosen.all());
     }
 
-    /** A consumer was closed that may be among the addressees. */
-    public void leaves(ConsumerName who) {
-        boolean waited = message.head().addressees().stream().anyMatch(a -> a.name().equals(who));
-        if (waited && left != null && !left.contains(who)) {
-            left.add(who);
-        }
-    }
-
-    /** The addressees that gave up being one. */
-    public List<ConsumerName> left() {
-        return left == null ? List.of() : left;
-    }
-
-    First first() {
-        return new First(message.head().id(), outcome);
+    Deduplication.FirstSend first() {
+        return new Deduplication.FirstSend(message.head().id(), outcome);
     }
 
     @Override
     public void reached(long ref, Durability level) {
-        if (between != null) {
-            between.run();
+        if (onStored != null) {
+            onStored.run();
         }
-        Stored stored = new Stored(this, ref, level);
-        List<Stored> arriving = queue.hub().batches.arriving(queue);
-        if (arriving == null) {
-            queue.writer().show(List.of(stored));
-        } else {
-            arriving.add(stored);
-        }
-    }
-
-    /**
-     * A message that the store has.
-     *
-     * @param level how safe it is
-     */
-    record Stored(PendingSend sending, long ref, Durability level) {
-
-        /** It can be seen: the sender may know. */
-        void confirm() {
-            StoredMessage message = sending.message;
-            sending.outcome.complete(
-                    new SendReceipt(
-                            message.head().id(), QueueEvents.correlation(message), false, level));
-        }
+        this.ref = ref;
+        this.durability = level;
+        queue.shared().batches.add(queue, this);
     }
 
     @Override
     public void failed(MpregException reason) {
         queue.writer().abandon(this);
         outcome.completeExceptionally(reason);
-    }
-
-    /**
-     * The send that first brought something which may come again.
-     *
-     * @param id the id of its message
-     * @param outcome what became of it
-     */
-    public record First(Ulid id, CompletableFuture<SendReceipt> outcome) {
-
-        /** One that ended well. */
-        public static First known(Ulid id) {
-            return new First(
-                    id,
-                    CompletableFuture.completedFuture(
-                            new SendReceipt(id, id.toString(), false, Durability.DISK)));
-        }
     }
 }

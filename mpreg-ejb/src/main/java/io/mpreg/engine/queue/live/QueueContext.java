@@ -5,7 +5,7 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
-import io.mpreg.engine.queue.capacity.LotReservation;
+import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.route.Router;
@@ -26,7 +26,6 @@ public final class QueueContext {
     private static final int AHEAD_PART = 4;
 
     private static final long MIN_READ_AHEAD_BYTES = 256 << 10;
-    private static final long CACHE_LOT = 256 << 10;
 
     public final QueueEngineSettings settings;
     final NodeInfo node;
@@ -43,15 +42,7 @@ public final class QueueContext {
 
     public final MemoryAccount account;
 
-    /** The bytes of messages on the heap. */
-    public final BoundedCounter cache;
-
-    public final LotReservation cached;
-
-    /** The bytes of messages for those who are there now, which no disk keeps. */
-    final BoundedCounter urgent = new BoundedCounter(Long.MAX_VALUE);
-
-    final LotReservation urgentBooked;
+    final QueueMemory contentMemory;
 
     /** The bytes of messages that were read before it was their turn. */
     public final BoundedCounter readAhead;
@@ -76,9 +67,7 @@ public final class QueueContext {
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
         this.account = memory.account("queues");
-        this.cache = new BoundedCounter(settings.cacheBytes());
-        this.cached = new LotReservation(account, CACHE_LOT, CACHE_LOT);
-        this.urgentBooked = new LotReservation(account, CACHE_LOT, CACHE_LOT);
+        this.contentMemory = new QueueMemory(account, settings.cacheBytes());
         this.readAhead =
                 new BoundedCounter(
                         Math.max(MIN_READ_AHEAD_BYTES, settings.cacheBytes() / AHEAD_PART));

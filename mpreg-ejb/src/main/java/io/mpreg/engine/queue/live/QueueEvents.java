@@ -29,18 +29,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueEvents {
 
-    /** For an event that has no place in the order yet. */
+    /** For an event that has no sequence in the order yet. */
     static final long NO_SEQUENCE = -1;
 
-    private final QueueContext hub;
+    private static final long[] NO_SEQUENCES = {};
+
+    private final QueueContext shared;
     private final Monitor monitor;
     private final Provenance provenance;
     private final LongAdder acknowledged = new LongAdder();
 
-    QueueEvents(QueueContext hub, Monitor monitor) {
-        this.hub = hub;
+    QueueEvents(QueueContext shared, Monitor monitor) {
+        this.shared = shared;
         this.monitor = monitor;
-        this.provenance = Provenance.local(MpregSystem.QUEUE, hub.node.cluster());
+        this.provenance = Provenance.local(MpregSystem.QUEUE, shared.node.cluster());
         monitor.counts(MpregSystem.QUEUE, acknowledged::sum);
     }
 
@@ -55,11 +57,15 @@ public final class QueueEvents {
     }
 
     /**
-     * Takes a place in the order of events for what has just happened; may be called under a lock,
-     * so that what follows from it gets a later one.
+     * Reserves positions in the timeline. Called under the queue's lock, so that the consequences
+     * of these events get later positions.
      */
-    public long reserve() {
-        return monitor.reserve(MpregSystem.QUEUE, 1);
+    long[] reserve(int count) {
+        long[] sequences = count == 0 ? NO_SEQUENCES : new long[count];
+        for (int i = 0; i < count; i++) {
+            sequences[i] = monitor.reserve(MpregSystem.QUEUE, 1);
+        }
+        return sequences;
     }
 
     void enqueued(QueueTopics topics, StoredMessage message) {
@@ -77,7 +83,7 @@ public final class QueueEvents {
     void delivered(
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long waited) {
         long latency = waited < 0 ? 0 : Math.max(1, waited * QueueContext.NANOS_PER_MILLI);
-        Map<String, String> details = delivery.consumer.details;
+        Map<String, String> details = delivery.consumer().details;
         record("queue.delivered", delivery.messageId(), content, latency, true, details);
         publish(topics, topics.processing, delivery, content, details);
     }
@@ -89,8 +95,8 @@ public final class QueueEvents {
      */
     void acknowledged(
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long now) {
-        long latency = Math.max(1, now - delivery.handedAt);
-        Map<String, String> details = delivery.consumer.details;
+        long latency = Math.max(1, now - delivery.handedAt());
+        Map<String, String> details = delivery.consumer().details;
         if (monitor.watches(MpregSystem.QUEUE)) {
             // What a consumer took says nothing about how the queue does: it is shown, not
             // measured.
@@ -103,14 +109,15 @@ public final class QueueEvents {
                             latency,
                             true,
                             details),
-                    hub.millis());
+                    shared.millis());
         }
         publish(topics, topics.completed, delivery, content, details);
     }
 
     /** A delivery was returned without having failed. */
-    void returned(QueueTopics topics, LocalDelivery delivery, MessageContent content, long place) {
-        record("queue.requeued", delivery.messageId(), content, 0, true, topics.details, place);
+    void returned(
+            QueueTopics topics, LocalDelivery delivery, MessageContent content, long sequence) {
+        record("queue.requeued", delivery.messageId(), content, 0, true, topics.details, sequence);
     }
 
     /** A delivery failed, and there will be another one. */
@@ -119,9 +126,9 @@ public final class QueueEvents {
             LocalDelivery delivery,
             MessageContent content,
             String error,
-            long place) {
+            long sequence) {
         Map<String, String> details = Map.of("queue", topics.queue, "error", error);
-        record("queue.requeued", delivery.messageId(), content, 0, false, details, place);
+        record("queue.requeued", delivery.messageId(), content, 0, false, details, sequence);
     }
 
     /** Tells the control plane that a delivery failed. */
@@ -133,18 +140,12 @@ public final class QueueEvents {
             QueueTopics topics,
             Ulid id,
             MessageContent content,
-            DeadLetterCause burial,
-            long place) {
+            DeadLetterCause cause,
+            long sequence) {
         Map<String, String> details =
-                Map.of(
-                        "queue",
-                        topics.queue,
-                        "reason",
-                        burial.reason(),
-                        "error",
-                        burial.lastError());
-        record("queue.dead_lettered", id, content, 0, false, details, place);
-        publish(topics, topics.dlq, id, content, burial.attempts(), details);
+                Map.of("queue", topics.queue, "reason", cause.reason(), "error", cause.lastError());
+        record("queue.dead_lettered", id, content, 0, false, details, sequence);
+        publish(topics, topics.dlq, id, content, cause.attempts(), details);
     }
 
     private void record(
@@ -164,15 +165,15 @@ public final class QueueEvents {
             long latency,
             boolean success,
             Map<String, String> details,
-            long place) {
+            long sequence) {
         if (!monitor.watches(MpregSystem.QUEUE)) {
             return;
         }
         Event event = event(type, id, content, latency, success, details);
-        if (place < 0) {
+        if (sequence < 0) {
             monitor.record(event);
         } else {
-            monitor.place(place, event, hub.millis());
+            monitor.place(sequence, event, shared.millis());
             monitor.countAll(new Event[] {event}, 1);
         }
     }
@@ -212,7 +213,7 @@ public final class QueueEvents {
             MessageContent content,
             int attempt,
             Map<String, String> facts) {
-        if (!hub.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+        if (!shared.router.reachesAnyone(topic, MessageKind.CONTROL)) {
             return;
         }
         Map<String, Object> body = new LinkedHashMap<>();
@@ -224,11 +225,11 @@ public final class QueueEvents {
         if (attempt > 0) {
             body.put("attempt", attempt);
         }
-        body.put("node", hub.node.node());
+        body.put("node", shared.node.node());
         facts.forEach(body::putIfAbsent);
-        hub.router.dispatch(
+        shared.router.dispatch(
                 new UnifiedMessage(
-                        hub.ulids.next(),
+                        shared.ulids.next(),
                         topic,
                         MessageKind.CONTROL,
                         Guarantee.FIRE_AND_FORGET,
@@ -238,7 +239,7 @@ public final class QueueEvents {
                                 correlation(content, id).toString(),
                                 content.headers().principal().orElse("")),
                         provenance,
-                        hub.millis(),
+                        shared.millis(),
                         UnifiedMessage.NO_DEADLINE));
     }
 

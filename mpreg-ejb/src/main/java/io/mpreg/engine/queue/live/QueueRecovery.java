@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
 import java.util.HashMap;
@@ -18,13 +19,13 @@ import java.util.Map;
 /** The queues as a store remembers them. Used by one thread, before anybody else sees them. */
 public final class QueueRecovery implements QueueStore.Recovery {
 
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final Map<String, LiveQueue> byName = new HashMap<>();
     private final Map<Integer, LiveQueue> byNumber = new HashMap<>();
     private int highest;
 
-    public QueueRecovery(QueueContext hub) {
-        this.hub = hub;
+    public QueueRecovery(QueueContext shared) {
+        this.shared = shared;
     }
 
     public Map<String, LiveQueue> queues() {
@@ -37,15 +38,7 @@ public final class QueueRecovery implements QueueStore.Recovery {
 
     @Override
     public void queue(StoredQueue stored) {
-        LiveQueue queue = new LiveQueue(hub, stored.number(), stored.name(), stored.settings());
-        queue.with(
-                (stock, after) -> {
-                    stock.paused = stored.paused();
-                    for (StoredQueue.StoredGroup group : stored.groups()) {
-                        stock.groups.add(group.bit(), group.name().orElse(null), hub.now());
-                    }
-                    return true;
-                });
+        LiveQueue queue = new LiveQueue(shared, stored);
         for (QueueBinding binding : stored.bindings()) {
             queue.bindings().bind(binding);
         }
@@ -60,26 +53,24 @@ public final class QueueRecovery implements QueueStore.Recovery {
         if (queue == null) {
             throw new IllegalArgumentException("there is no queue " + head.queue());
         }
-        queue.with(
-                (stock, after) -> {
-                    stock.ledger.force(size);
-                    remember(queue, stock, ref, head);
+        queue.run(
+                state -> {
+                    remember(queue, state, ref, head);
                     // Its age is known by the clock of the machine only, which may have been set
                     // back.
-                    long age = Math.max(0, hub.millis() - head.sentAt());
-                    stock.accept(ref, head, size, hub.now() - age, null, states, after);
-                    return true;
+                    long age = Math.max(0, shared.millis() - head.sentAt());
+                    state.recover(ref, head, size, state.now() - age, states);
                 });
     }
 
     /* What is still in the queue is known when it comes again. */
-    private void remember(LiveQueue queue, QueueState stock, long ref, StoredHead head) {
-        PendingSend.First first = PendingSend.First.known(head.id());
+    private void remember(LiveQueue queue, QueueState state, long ref, StoredHead head) {
+        Deduplication.FirstSend first = Deduplication.FirstSend.known(head.id());
         Dedupe dedupe = queue.settings().dedupe();
-        long age = Math.max(0, hub.millis() - head.sentAt());
+        long age = Math.max(0, shared.millis() - head.sentAt());
         boolean recent = age < Deadlines.millis(queue.settings().dedupeWindow());
-        List<DedupeKey> lasting = stock.seen.lasting(head.terms(), head.id());
-        stock.seen.add(lasting, lasting, first, hub.now());
+        List<DedupeKey> lasting = state.deduplication().lasting(head.terms(), head.id());
+        state.deduplication().add(lasting, lasting, first, state.now());
         boolean known = dedupe == Dedupe.ID && !lasting.isEmpty();
         if (dedupe == Dedupe.OFF || known || !recent) {
             return;
@@ -89,21 +80,21 @@ public final class QueueRecovery implements QueueStore.Recovery {
                         ? ContentFingerprint.of(queue.read(ref))
                         : new DedupeKey.Given(
                                 head.terms().dedupeId().orElseGet(head.id()::toString));
-        stock.seen.add(List.of(key), List.of(), first, hub.now() - age);
+        state.deduplication().add(List.of(key), List.of(), first, state.now() - age);
     }
 
     @Override
     public void mark(StoredMark mark) {
         LiveQueue queue = byNumber.get(mark.queue());
         highest = Math.max(highest, mark.queue());
-        long left = mark.until() - hub.millis();
+        long left = mark.until() - shared.millis();
         if (queue != null && left > 0) {
-            PendingSend.First first = PendingSend.First.known(mark.id());
-            queue.with(
-                    (stock, after) -> {
-                        long now = hub.now();
-                        stock.seen.add(mark.key(), first, Deadlines.after(now, left), now);
-                        return true;
+            Deduplication.FirstSend first = Deduplication.FirstSend.known(mark.id());
+            queue.run(
+                    state -> {
+                        long now = state.now();
+                        state.deduplication()
+                                .add(mark.key(), first, Deadlines.after(now, left), now);
                     });
         }
     }

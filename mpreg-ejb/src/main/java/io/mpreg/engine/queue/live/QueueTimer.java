@@ -11,23 +11,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueTimer {
 
-    public static final long NEVER = Deadlines.NEVER;
     private static final long MAX_WAIT_MS = Duration.ofDays(1).toMillis();
     private static final Duration RETRY = Duration.ofMillis(250);
 
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final Runnable tick;
-    private long set = NEVER;
+    private long set = Deadlines.NEVER;
     private Timers.@Nullable Timer timer;
     private boolean off;
 
-    public QueueTimer(QueueContext hub, Runnable tick) {
-        this.hub = hub;
+    public QueueTimer(QueueContext shared, Runnable tick) {
+        this.shared = shared;
         this.tick = tick;
     }
 
     /** Sees to it that the queue wakes at that time at the latest. */
-    public void fireBy(long due) {
+    synchronized void fireBy(long due) {
         if (due >= set || off) {
             return;
         }
@@ -35,17 +34,17 @@ public final class QueueTimer {
             timer.cancel();
         }
         set = due;
-        long wait = Math.min(MAX_WAIT_MS, Math.max(0, Deadlines.after(due, -hub.now())));
-        timer = hub.platform.timers().schedule(Duration.ofMillis(wait), this::fire);
+        long wait = Math.min(MAX_WAIT_MS, Math.max(0, Deadlines.after(due, -shared.now())));
+        timer = shared.platform.timers().schedule(Duration.ofMillis(wait), this::fire);
     }
 
     /** Notes that the queue is awake. */
-    public void fired() {
-        set = NEVER;
+    synchronized void fired() {
+        set = Deadlines.NEVER;
         timer = null;
     }
 
-    void off() {
+    synchronized void off() {
         off = true;
         if (timer != null) {
             timer.cancel();
@@ -54,9 +53,9 @@ public final class QueueTimer {
 
     private void fire() {
         try {
-            hub.platform.workers().execute(tick);
+            shared.platform.workers().execute(tick);
         } catch (RuntimeException e) {
-            hub.platform.timers().schedule(RETRY, this::fire);
+            shared.platform.timers().schedule(RETRY, this::fire);
         }
     }
 }

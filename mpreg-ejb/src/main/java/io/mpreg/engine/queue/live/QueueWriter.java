@@ -8,18 +8,16 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.spi.RefusedStage;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
-import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.ConsumerGroup;
-import io.mpreg.engine.queue.state.Copy;
-import io.mpreg.engine.queue.state.QueueAccounts;
-import io.mpreg.engine.queue.state.QueueEffects;
+import io.mpreg.engine.queue.state.Deduplication.FirstSend;
+import io.mpreg.engine.queue.state.PendingAddressees;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.List;
 import java.util.Optional;
@@ -35,17 +33,17 @@ import org.jspecify.annotations.Nullable;
 public final class QueueWriter {
 
     private final LiveQueue queue;
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final QueueSettings settings;
-    private final QueueAccounts ledger;
-    private final FullQueueRefusals fullness;
+    private final QueueCapacity capacity;
+    private final FullQueueRefusals refusals;
 
-    QueueWriter(LiveQueue queue, QueueAccounts ledger) {
+    QueueWriter(LiveQueue queue, QueueCapacity capacity, FullQueueRefusals refusals) {
         this.queue = queue;
-        this.hub = queue.hub();
+        this.shared = queue.shared();
         this.settings = queue.settings();
-        this.ledger = ledger;
-        this.fullness = new FullQueueRefusals(queue, ledger);
+        this.capacity = capacity;
+        this.refusals = refusals;
     }
 
     /**
@@ -55,142 +53,98 @@ public final class QueueWriter {
     public @Nullable RefusedStage<SendReceipt> refusal(Guarantee guarantee) {
         // A duplicate needs no room; what nobody keeps neither.
         boolean full =
-                ledger.messages.isFull()
+                capacity.messages().isFull()
                         && settings.dedupe() == Dedupe.OFF
                         && guarantee != Guarantee.EXACTLY_ONCE
                         && guarantee != Guarantee.FIRE_AND_FORGET;
-        return full ? fullness.ofMessages() : null;
+        return full ? refusals.ofMessages() : null;
     }
 
     /** Sends a message. */
     public CompletableFuture<SendReceipt> send(StoredMessage message) {
-        return send(message, keys(message), null, hub.store::put);
+        return send(message, keys(message), null, false);
     }
 
     /** Sends a message on behalf of a caller that will only wait for the outcome. */
     public CompletableFuture<SendReceipt> sendAndDrive(StoredMessage message) {
-        return send(message, keys(message), null, hub.store::putAndDrive);
+        return send(message, keys(message), null, true);
     }
 
     /**
      * Sends a message that was in a queue before, so that it is no duplicate.
      *
-     * @param between done when the message is stored and nobody has seen it yet; must not wait
+     * @param onStored done when the message is stored and nobody has seen it yet; must not wait
      */
-    public CompletableFuture<SendReceipt> resend(StoredMessage message, Runnable between) {
-        return send(message, lasting(message), between, hub.store::put);
+    public CompletableFuture<SendReceipt> resend(StoredMessage message, Runnable onStored) {
+        return send(message, lasting(message), onStored, false);
     }
 
     private CompletableFuture<SendReceipt> send(
             StoredMessage message,
             List<DedupeKey> keys,
-            @Nullable Runnable between,
-            Putting putting) {
+            @Nullable Runnable onStored,
+            boolean drive) {
         queue.admit();
         StoredHead head = message.head();
         if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET) {
-            return fire(message, keys);
+            return sendUrgent(message, keys);
         }
-        PendingSend sending =
-                new PendingSend(queue, message, message.content().size(), keys, between);
+        PendingSend pending =
+                new PendingSend(queue, message, message.content().size(), keys, onStored);
         if (!keys.isEmpty()) {
-            PendingSend.First first = claim(message, keys, sending.first(), between != null);
+            FirstSend first = claim(message, keys, pending.first(), onStored != null);
             if (first != null) {
                 return first.outcome().thenApply(sent -> duplicate(message, first));
             }
         }
         try {
-            reserveCapacity(sending.size);
+            reserveCapacity(pending.size);
         } catch (MpregException e) {
-            unclaim(sending);
+            unclaim(pending);
             throw e;
         }
         if (head.terms().isDirected()) {
-            queue.with(
-                    (stock, after) -> {
-                        stock.addressing.send(sending);
-                        return true;
-                    });
+            pending.address(queue.call(QueueState::address));
         }
         try {
-            putting.put(sending.message, settings.durability(), sending);
+            if (drive) {
+                shared.store.putAndDrive(pending.message, settings.durability(), pending);
+            } else {
+                shared.store.put(pending.message, settings.durability(), pending);
+            }
         } catch (MpregException e) {
-            abandon(sending);
+            abandon(pending);
             throw e;
         }
-        return sending.outcome;
+        return pending.outcome;
     }
 
-    /** Messages are as safe as the queue says: they can be delivered now. */
-    void show(List<PendingSend.Stored> messages) {
-        for (int i = 0; i < messages.size(); i++) {
-            hub.events.enqueued(queue.topics(), messages.get(i).sending().message);
-        }
-        long now = hub.now();
-        fullness.changed();
-        queue.with(
-                (stock, after) -> {
-                    for (int i = 0; i < messages.size(); i++) {
-                        show(messages.get(i), now, stock, after);
-                    }
-                    return true;
-                });
-        for (int i = 0; i < messages.size(); i++) {
-            messages.get(i).confirm();
-        }
-    }
-
-    private void show(PendingSend.Stored message, long now, QueueState stock, QueueEffects after) {
-        if (stock.discarded) {
-            after.finish(message.ref(), QueueStore.ALL);
-            return;
-        }
-        stock.counts.sent(now);
-        PendingSend sending = message.sending();
-        StoredHead head = sending.message.head();
-        StoredCopies states =
-                head.terms().isDirected()
-                        ? stock.addressing.stored(sending, message.ref(), after)
-                        : StoredCopies.FRESH;
-        MessageContent content = sending.message.content();
-        stock.accept(message.ref(), head, sending.size, sending.since, content, states, after);
-    }
-
-    /** A message was not taken after all. */
-    void abandon(PendingSend sending) {
-        ledger.give(sending.size);
-        unclaim(sending);
-        if (sending.message.head().terms().isDirected()) {
-            queue.with(
-                    (stock, after) -> {
-                        stock.addressing.abandoned(sending);
-                        return true;
-                    });
+    /** Undoes a send that the store has refused or failed. */
+    void abandon(PendingSend pending) {
+        capacity.release(pending.size);
+        unclaim(pending);
+        PendingAddressees addressees = pending.addressees;
+        if (addressees != null) {
+            queue.run(s -> s.abandon(addressees));
         }
     }
 
     /** Makes a dead letter of a message that never was in a queue. */
     public CompletableFuture<Boolean> deadLetter(Ulid id, MessageContent content, String reason) {
-        long now = hub.millis();
+        long now = shared.millis();
         StoredHead head = new StoredHead(queue.number(), id, now, DeliveryTerms.PLAIN, 1);
-        DeadLetterCause burial = new DeadLetterCause(reason, 0, "", now);
+        DeadLetterCause cause = new DeadLetterCause(reason, 0, "", now);
         CompletableFuture<Boolean> outcome = new CompletableFuture<>();
-        hub.store.put(
-                new StoredMessage(head, content),
+        StoredMessage message = new StoredMessage(head, content);
+        shared.store.put(
+                message,
                 settings.durability(),
                 new QueueStore.Progress() {
                     @Override
                     public void reached(long ref, Durability level) {
-                        queue.with(
-                                (s, after) -> {
-                                    Copy entry = new Copy(ref, head, content.size(), hub.now(), 0);
-                                    s.counts.deadLettered++;
-                                    after.deadLetter(entry, burial);
-                                    s.exits.remember(entry, burial, after);
-                                    return true;
-                                });
-                        hub.events.deadLettered(
-                                queue.topics(), id, content, burial, QueueEvents.NO_SEQUENCE);
+                        queue.run(s -> s.acceptDead(ref, message, cause));
+                        shared.events.deadLettered(
+                                queue.topics(), id, content, cause, QueueEvents.NO_SEQUENCE);
                         outcome.complete(true);
                     }
 
@@ -202,7 +156,7 @@ public final class QueueWriter {
         return outcome;
     }
 
-    private CompletableFuture<SendReceipt> fire(StoredMessage message, List<DedupeKey> keys) {
+    private CompletableFuture<SendReceipt> sendUrgent(StoredMessage message, List<DedupeKey> keys) {
         CompletableFuture<SendReceipt> outcome =
                 CompletableFuture.completedFuture(
                         new SendReceipt(
@@ -211,99 +165,67 @@ public final class QueueWriter {
                                 false,
                                 Durability.MEMORY));
         if (!keys.isEmpty()) {
-            PendingSend.First first =
-                    claim(
-                            message,
-                            keys,
-                            new PendingSend.First(message.head().id(), outcome),
-                            false);
+            FirstSend first =
+                    claim(message, keys, new FirstSend(message.head().id(), outcome), false);
             if (first != null) {
                 return first.outcome().thenApply(sent -> duplicate(message, first));
             }
         }
-        if (!hub.urgentBooked.tryCover(
-                hub.urgent.taken() + LocalDelivery.held(message.content()))) {
-            throw hub.memory.refusal("the message");
+        if (!shared.contentMemory.admitsUrgent(LocalDelivery.heapBytes(message.content()))) {
+            throw shared.memory.refusal("the message");
         }
-        hub.events.enqueued(queue.topics(), message);
-        queue.with(
-                (s, after) -> {
-                    long now = hub.now();
-                    s.counts.sent(now);
-                    boolean reached = false;
-                    for (ConsumerGroup group : s.groups.all()) {
-                        LocalConsumer consumer = s.paused ? null : s.groups.nextWithRoom(group);
-                        if (consumer != null) {
-                            consumer.hold(
-                                    new LocalDelivery(consumer, s.nextDelivery(), message, now));
-                            s.groups.wake(consumer, after);
-                            s.groups.wakeStalled(consumer, after);
-                            reached = true;
-                        }
-                    }
-                    s.counts.dropped += reached ? 0 : 1;
-                    return reached;
-                });
+        shared.events.enqueued(queue.topics(), message);
+        queue.run(s -> s.acceptUrgent(message));
         return outcome;
     }
 
-    /* The send that brought one of these before; else this one is remembered. */
-    private PendingSend.@Nullable First claim(
-            StoredMessage message, List<DedupeKey> keys, PendingSend.First mine, boolean again) {
+    /* Returns the earlier send with one of the keys, or registers this send and returns null. */
+    private @Nullable FirstSend claim(
+            StoredMessage message, List<DedupeKey> keys, FirstSend mine, boolean redriven) {
         List<DedupeKey> lasting = lasting(message);
-        return queue.with(
-                        (s, after) -> {
-                            PendingSend.First known = again ? null : s.seen.find(keys, hub.now());
-                            if (known != null) {
-                                return Optional.of(known);
+        return queue.call(
+                        s -> {
+                            FirstSend known =
+                                    redriven ? null : s.deduplication().find(keys, s.now());
+                            if (known == null) {
+                                s.deduplication().add(keys, lasting, mine, s.now());
                             }
-                            s.seen.add(keys, lasting, mine, hub.now());
-                            return Optional.<PendingSend.First>empty();
+                            return Optional.ofNullable(known);
                         })
                 .orElse(null);
     }
 
-    private void unclaim(PendingSend sending) {
-        if (!sending.keys.isEmpty()) {
-            queue.with(
-                    (s, after) -> {
-                        s.seen.remove(sending.keys, sending.first());
-                        return true;
-                    });
+    private void unclaim(PendingSend pending) {
+        if (!pending.keys.isEmpty()) {
+            queue.run(s -> s.deduplication().remove(pending.keys, pending.first()));
         }
     }
 
     private List<DedupeKey> keys(StoredMessage message) {
         StoredHead head = message.head();
-        return queue.seen().keys(head.terms(), head.id(), message.content());
+        return queue.deduplication().keys(head.terms(), head.id(), message.content());
     }
 
     private List<DedupeKey> lasting(StoredMessage message) {
-        return queue.seen().lasting(message.head().terms(), message.head().id());
+        return queue.deduplication().lasting(message.head().terms(), message.head().id());
     }
 
-    private static SendReceipt duplicate(StoredMessage message, PendingSend.First first) {
+    private static SendReceipt duplicate(StoredMessage message, FirstSend first) {
         Durability reached = first.outcome().join().durability();
         return new SendReceipt(first.id(), QueueEvents.correlation(message), true, reached);
     }
 
     private void reserveCapacity(int size) {
-        if (!ledger.messages.take(1)) {
-            throw fullness.ofMessages().refusal();
+        if (!capacity.messages().take(1)) {
+            throw refusals.ofMessages().refusal();
         }
-        if (!ledger.bytes.take(size)) {
-            ledger.messages.release(1);
-            throw fullness.ofBytes().refusal();
+        if (!capacity.bytes().take(size)) {
+            capacity.messages().release(1);
+            throw refusals.ofBytes().refusal();
         }
-        if (!ledger.hasMemory()) {
-            ledger.give(size);
-            throw hub.memory.refusal("the message");
+        if (!capacity.hasMemory()) {
+            capacity.release(size);
+            throw shared.memory.refusal("the message");
         }
-    }
-
-    /** A way to have a message stored. */
-    @FunctionalInterface
-    private interface Putting {
-        void put(StoredMessage message, Durability level, QueueStore.Progress progress);
     }
 }

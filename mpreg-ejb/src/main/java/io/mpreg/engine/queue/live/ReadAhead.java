@@ -20,7 +20,7 @@ final class ReadAhead {
 
     private static final Logger LOG = System.getLogger(ReadAhead.class.getName());
 
-    private final QueueContext hub;
+    private final QueueContext shared;
     private final @Nullable LocalDelivery[] wanting;
     private final long[] refs;
     private final @Nullable MessageContent[] contents;
@@ -29,8 +29,8 @@ final class ReadAhead {
     /**
      * @param most how many deliveries there are at a time
      */
-    ReadAhead(QueueContext hub, int most) {
-        this.hub = hub;
+    ReadAhead(QueueContext shared, int most) {
+        this.shared = shared;
         this.wanting = new @Nullable LocalDelivery[most];
         this.refs = new long[most];
         this.contents = new @Nullable MessageContent[most];
@@ -41,9 +41,9 @@ final class ReadAhead {
         int wanted = 0;
         for (int i = 0; i < count; i++) {
             LocalDelivery delivery = deliveries[i];
-            if (!delivery.isLoaded() && hub.readAhead.take(delivery.copy().size)) {
-                held += delivery.copy().size;
-                refs[wanted] = delivery.copy().ref;
+            if (!delivery.isLoaded() && shared.readAhead.take(delivery.copy().size())) {
+                held += delivery.copy().size();
+                refs[wanted] = delivery.copy().ref();
                 wanting[wanted++] = delivery;
             }
         }
@@ -54,7 +54,7 @@ final class ReadAhead {
 
     private void read(int wanted) {
         try {
-            hub.store.readTogether(refs, wanted, contents);
+            shared.store.readTogether(refs, wanted, contents);
             for (int i = 0; i < wanted; i++) {
                 MessageContent content = contents[i];
                 if (content != null) {
@@ -72,7 +72,7 @@ final class ReadAhead {
 
     /** The deliveries are made. */
     void done() {
-        hub.readAhead.release(held);
+        shared.readAhead.release(held);
         held = 0;
     }
 }

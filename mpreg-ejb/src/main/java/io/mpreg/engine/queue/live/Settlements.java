@@ -5,13 +5,14 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.QueueStore;
-import io.mpreg.engine.queue.state.RedeliveryPolicy;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settles the deliveries of a queue.
@@ -21,33 +22,24 @@ import java.util.concurrent.CompletableFuture;
 public final class Settlements {
 
     private final LiveQueue queue;
-    private final QueueContext hub;
+    private final QueueContext shared;
 
     Settlements(LiveQueue queue) {
         this.queue = queue;
-        this.hub = queue.hub();
+        this.shared = queue.shared();
     }
 
     CompletableFuture<Boolean> acknowledge(LocalDelivery delivery) {
         prepare(delivery);
         PendingSettlement settling = new PendingSettlement();
-        long now = hub.platform.clock().nanos();
-        boolean done =
-                queue.with(
-                        settling,
-                        (stock, after) -> {
-                            if (!delivery.isSettleable() || !stock.close(delivery, after)) {
-                                return false;
-                            }
-                            stock.acknowledged(delivery, now, after);
-                            return true;
-                        });
+        long now = shared.platform.clock().nanos();
+        boolean done = queue.call(settling, s -> s.acknowledge(delivery, now));
         if (!done) {
             return CompletableFuture.completedFuture(false);
         }
         queue.rate().count();
         if (delivery.isLoaded()) {
-            hub.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
+            shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
         }
         return settling.outcome;
     }
@@ -55,7 +47,7 @@ public final class Settlements {
     /* Whoever listens to what is completed gets its payload, which the store is about to forget. */
     private void prepare(LocalDelivery delivery) {
         if (delivery.isBare()
-                && hub.router.reachesAnyone(queue.topics().completed, MessageKind.CONTROL)) {
+                && shared.router.reachesAnyone(queue.topics().completed, MessageKind.CONTROL)) {
             delivery.reload();
         }
     }
@@ -73,14 +65,13 @@ public final class Settlements {
             prepare(deliveries.get(i));
         }
         PendingSettlement settling = new PendingSettlement();
-        long now = hub.platform.clock().nanos();
-        queue.with(
+        long now = shared.platform.clock().nanos();
+        queue.call(
                 settling,
-                (stock, after) -> {
+                state -> {
                     for (int i = 0; i < deliveries.size(); i++) {
                         LocalDelivery delivery = deliveries.get(i);
-                        if (delivery.isSettleable() && stock.close(delivery, after)) {
-                            stock.acknowledged(delivery, now, after);
+                        if (state.acknowledge(delivery, now)) {
                             done.set(first + i);
                         }
                     }
@@ -91,14 +82,14 @@ public final class Settlements {
             if (done.get(first + i)) {
                 queue.rate().count();
                 if (delivery.isLoaded()) {
-                    hub.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
+                    shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
                 }
             }
         }
         return settling.outcome;
     }
 
-    CompletableFuture<Boolean> refuse(LocalDelivery delivery, Refusal refusal) {
+    CompletableFuture<Boolean> reject(LocalDelivery delivery, Refusal refusal) {
         String error = refusal.reason();
         boolean last = refusal.action() == Refusal.Action.DEAD_LETTER;
         long delay = Deadlines.millis(QueueArguments.notNegative("delayMs", refusal.delay()));
@@ -108,36 +99,24 @@ public final class Settlements {
                     "delayMs", "a message does not wait with the action " + refusal.action());
         }
         if (release) {
-            return CompletableFuture.completedFuture(queue.giveBack(delivery));
+            return CompletableFuture.completedFuture(queue.call(s -> s.giveBack(delivery)));
         }
         // A delay counts also where the action does not ask for one.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
-        long wait = delayed ? delay : -1;
-        String why =
-                last
-                        ? error.isEmpty() ? "refused" : error
-                        : new RedeliveryPolicy(hub, queue.settings()).exhausted(error);
-        return fail(delivery, error, wait, last, why);
+        long wait = delayed ? delay : QueueState.DEFAULT_PAUSE;
+        String reason = error.isEmpty() ? "refused" : error;
+        return fail(delivery, error, wait, last ? reason : null);
     }
 
     /** A message cannot be read by its consumer: it would fail every time. */
     void unreadable(LocalDelivery delivery, String error) {
-        fail(delivery, error, -1, true, "not readable: " + error);
+        fail(delivery, error, QueueState.DEFAULT_PAUSE, "not readable: " + error);
     }
 
     private CompletableFuture<Boolean> fail(
-            LocalDelivery delivery, String error, long wait, boolean last, String why) {
+            LocalDelivery delivery, String error, long wait, @Nullable String deadReason) {
         PendingSettlement settling = new PendingSettlement();
-        boolean done =
-                queue.with(
-                        settling,
-                        (stock, after) -> {
-                            if (!delivery.isSettleable() || !stock.close(delivery, after)) {
-                                return false;
-                            }
-                            stock.failed(delivery, error, wait, last, why, after);
-                            return true;
-                        });
+        boolean done = queue.call(settling, s -> s.fail(delivery, error, wait, deadReason));
         return done ? settling.outcome : CompletableFuture.completedFuture(false);
     }
 
@@ -145,17 +124,7 @@ public final class Settlements {
         if (time.isNegative()) {
             throw MpregRequestException.field("ms", "it must not be negative, was " + time);
         }
-        return CompletableFuture.completedFuture(
-                queue.with(
-                        (s, after) -> {
-                            if (!delivery.isSettleable() || delivery.settled) {
-                                return false;
-                            }
-                            long until = Deadlines.after(hub.now(), time);
-                            s.timeouts.extend(delivery, until);
-                            s.alarm.fireBy(until);
-                            return true;
-                        }));
+        return CompletableFuture.completedFuture(queue.call(s -> s.extend(delivery, time)));
     }
 
     /** Learns whether a settlement is as safe as the queue says. */

@@ -110,7 +110,7 @@ public interface QueueStore extends AutoCloseable {
 
     /** Remembers that a copy is a dead letter. */
     void deadLetter(
-            long ref, int group, DeadLetterCause burial, Durability level, Progress progress);
+            long ref, int group, DeadLetterCause cause, Durability level, Progress progress);
 
     /** Does what the caller is about to wait for on its own thread, where that is sooner. */
     void drive();

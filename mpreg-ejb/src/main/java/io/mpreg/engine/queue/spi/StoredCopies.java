@@ -52,9 +52,9 @@ public record StoredCopies(
     }
 
     /** The same, with a copy that is a dead letter. */
-    public StoredCopies dead(int group, DeadLetterCause burial) {
+    public StoredCopies dead(int group, DeadLetterCause cause) {
         Map<Integer, DeadLetterCause> next = new HashMap<>(dead);
-        next.put(group, burial);
+        next.put(group, cause);
         return new StoredCopies(finished, failed, next, acknowledged, left);
     }
 
@@ -70,5 +70,10 @@ public record StoredCopies(
 
     private static List<ConsumerName> with(List<ConsumerName> some, ConsumerName another) {
         return Stream.concat(some.stream(), Stream.of(another)).toList();
+    }
+
+    /** Returns the groups whose copies are dead letters, one bit each. */
+    public long deadGroups() {
+        return dead.isEmpty() ? 0 : dead.keySet().stream().mapToLong(group -> 1L << group).sum();
     }
 }

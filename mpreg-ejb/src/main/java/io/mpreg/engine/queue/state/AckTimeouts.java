@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.live.LocalDelivery;
-import io.mpreg.engine.queue.live.QueueTimer;
+import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,26 +14,26 @@ import org.jspecify.annotations.Nullable;
  * time, so that they are a list in the order of delivery; only those that got more are sorted.
  * Guarded by the queue's lock.
  */
-public final class AckTimeouts {
+final class AckTimeouts {
 
-    private final TreeSet<LocalDelivery> extended =
+    private final TreeSet<DeliveryState> extended =
             new TreeSet<>(
-                    Comparator.comparingLong((LocalDelivery d) -> d.deadline)
+                    Comparator.comparingLong((DeliveryState d) -> d.deadline)
                             .thenComparingLong(d -> d.number));
-    private @Nullable LocalDelivery first;
-    private @Nullable LocalDelivery last;
+    private @Nullable DeliveryState first;
+    private @Nullable DeliveryState last;
     private int size;
 
-    public int size() {
+    int size() {
         return size;
     }
 
     long next() {
-        long list = first == null ? QueueTimer.NEVER : first.deadline;
+        long list = first == null ? Deadlines.NEVER : first.deadline;
         return extended.isEmpty() ? list : Math.min(list, extended.first().deadline);
     }
 
-    void add(LocalDelivery delivery) {
+    void add(DeliveryState delivery) {
         delivery.before = last;
         if (last == null) {
             first = delivery;
@@ -45,7 +44,7 @@ public final class AckTimeouts {
         size++;
     }
 
-    void remove(LocalDelivery delivery) {
+    void remove(DeliveryState delivery) {
         size--;
         if (delivery.extended) {
             extended.remove(delivery);
@@ -66,7 +65,7 @@ public final class AckTimeouts {
     }
 
     /** Moves the end of a delivery. */
-    public void extend(LocalDelivery delivery, long deadline) {
+    void extend(DeliveryState delivery, long deadline) {
         remove(delivery);
         delivery.extended = true;
         delivery.deadline = deadline;
@@ -75,12 +74,12 @@ public final class AckTimeouts {
     }
 
     /** The deliveries whose time is up; they stay. */
-    List<LocalDelivery> due(long now) {
-        List<LocalDelivery> due = new ArrayList<>();
-        for (LocalDelivery d = first; d != null && d.deadline <= now; d = d.after) {
+    List<DeliveryState> due(long now) {
+        List<DeliveryState> due = new ArrayList<>();
+        for (DeliveryState d = first; d != null && d.deadline <= now; d = d.after) {
             due.add(d);
         }
-        for (LocalDelivery d : extended) {
+        for (DeliveryState d : extended) {
             if (d.deadline > now) {
                 break;
             }
@@ -90,8 +89,8 @@ public final class AckTimeouts {
     }
 
     /** The deliveries of that kind; they stay. */
-    List<LocalDelivery> select(Predicate<LocalDelivery> wanted) {
-        List<LocalDelivery> chosen = new ArrayList<>();
+    List<DeliveryState> select(Predicate<DeliveryState> wanted) {
+        List<DeliveryState> chosen = new ArrayList<>();
         forEach(
                 d -> {
                     if (wanted.test(d)) {
@@ -101,8 +100,8 @@ public final class AckTimeouts {
         return chosen;
     }
 
-    void forEach(Consumer<LocalDelivery> sink) {
-        for (LocalDelivery d = first; d != null; d = d.after) {
+    void forEach(Consumer<DeliveryState> sink) {
+        for (DeliveryState d = first; d != null; d = d.after) {
             sink.accept(d);
         }
         extended.forEach(sink);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +18,7 @@ public final class BrowseSelection {
     private final Map<Long, BrowsePosition> places = new HashMap<>();
     private boolean all = true;
 
-    public BrowseSelection(int limit, BrowsePosition after, boolean byPriority) {
+    BrowseSelection(int limit, BrowsePosition after, boolean byPriority) {
         this.limit = limit;
         this.after = after;
         this.byPriority = byPriority;
@@ -33,14 +34,14 @@ public final class BrowseSelection {
         return all;
     }
 
-    /** Takes an entry that can be delivered; false if those behind it are not wanted either. */
-    public boolean offer(Copy entry) {
+    /** Takes an copy that can be delivered; false if those behind it are not wanted either. */
+    boolean offer(Copy copy) {
         return offer(
-                new BrowsePosition(false, byPriority ? entry.terms.priority() : 0, entry.order),
-                entry);
+                new BrowsePosition(false, byPriority ? copy.terms.priority() : 0, copy.order),
+                copy);
     }
 
-    public boolean offer(BrowsePosition place, Copy entry) {
+    boolean offer(BrowsePosition place, Copy copy) {
         if (place.compareTo(after) <= 0) {
             return true;
         }
@@ -48,15 +49,15 @@ public final class BrowseSelection {
             all = false;
             return false;
         }
-        BrowsePosition known = places.get(entry.ref);
+        BrowsePosition known = places.get(copy.ref);
         if (known != null && known.compareTo(place) <= 0) {
             return true;
         }
         if (known != null) {
             entries.remove(known);
         }
-        entries.put(place, entry);
-        places.put(entry.ref, place);
+        entries.put(place, copy);
+        places.put(copy.ref, place);
         if (entries.size() > limit) {
             places.remove(entries.pollLastEntry().getValue().ref);
             all = false;

@@ -12,10 +12,10 @@ public enum ConsumerEnd {
     DELETED(false, false);
 
     /** Whether it may come back under its id, so that what is for it in particular waits. */
-    public final boolean mayReturn;
+    final boolean mayReturn;
 
     /** Whether it can still settle what its listener has got. */
-    public final boolean settles;
+    final boolean settles;
 
     ConsumerEnd(boolean mayReturn, boolean settles) {
         this.mayReturn = mayReturn;

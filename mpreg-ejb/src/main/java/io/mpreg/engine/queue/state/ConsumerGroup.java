@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.live.LocalConsumer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,31 +12,33 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumerGroup {
 
     final int bit;
-    public final ReadyCopies line;
-    public final List<LocalConsumer> consumers = new ArrayList<>(1);
+    final boolean byPriority;
+    final ReadyCopies ready;
+    final List<ConsumerState> consumers = new ArrayList<>(1);
 
     /** Those that could take something if there were something. */
-    public final ArrayDeque<LocalConsumer> idle = new ArrayDeque<>(1);
+    final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
 
     @Nullable String name;
 
     /** Since when nobody is there, in the queue's time. */
-    public long emptySince;
+    long emptySince;
 
     private int turn;
 
     ConsumerGroup(int bit, boolean byPriority, @Nullable String name, long now) {
         this.bit = bit;
-        this.line = new ReadyCopies(byPriority);
+        this.byPriority = byPriority;
+        this.ready = new ReadyCopies(byPriority);
         this.name = name;
         this.emptySince = now;
     }
 
     /** One that waits for work, which it has now. */
-    @Nullable LocalConsumer nextIdle() {
-        LocalConsumer consumer = idle.pollFirst();
+    @Nullable ConsumerState nextIdle() {
+        ConsumerState consumer = idle.pollFirst();
         if (consumer != null) {
-            consumer.activity = LocalConsumer.Activity.BUSY;
+            consumer.activity = ConsumerState.Activity.BUSY;
         }
         return consumer;
     }
@@ -47,11 +48,11 @@ public final class ConsumerGroup {
      *
      * @param active how many of them take part at present
      */
-    @Nullable LocalConsumer nextWithRoom(int active) {
+    @Nullable ConsumerState nextForUrgent(int active) {
         for (int i = 0; i < active; i++) {
             turn = (turn + 1) % active;
-            LocalConsumer consumer = consumers.get(turn);
-            if (consumer.hasRoomNow()) {
+            ConsumerState consumer = consumers.get(turn);
+            if (consumer.acceptsUrgent()) {
                 return consumer;
             }
         }

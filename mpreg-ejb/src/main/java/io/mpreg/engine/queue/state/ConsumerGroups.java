@@ -3,14 +3,14 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
-import io.mpreg.engine.queue.live.LocalConsumer;
-import io.mpreg.engine.queue.live.QueueTimer;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +21,24 @@ public final class ConsumerGroups {
 
     private static final int MAX_GROUPS = Long.SIZE;
 
+    private final String queue;
+    private final QueueStep step;
     private final boolean byPriority;
     private final boolean singleActive;
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
+    private boolean paused;
 
-    public ConsumerGroups(boolean byPriority, boolean singleActive) {
-        this.byPriority = byPriority;
-        this.singleActive = singleActive;
+    ConsumerGroups(StoredQueue queue, QueueStep step, long now) {
+        this.queue = queue.name();
+        this.step = step;
+        this.byPriority = queue.settings().type() == QueueType.PRIORITY;
+        this.singleActive = queue.settings().singleActive();
+        this.paused = queue.paused();
+        for (StoredQueue.StoredGroup group : queue.groups()) {
+            add(group.bit(), group.name().orElse(null), now);
+        }
     }
 
     /** Everyone who gets a message that is sent now, one bit each. */
@@ -37,7 +46,7 @@ public final class ConsumerGroups {
         return mask;
     }
 
-    public List<ConsumerGroup> all() {
+    List<ConsumerGroup> all() {
         return all;
     }
 
@@ -49,7 +58,7 @@ public final class ConsumerGroups {
         return group;
     }
 
-    public void add(int bit, @Nullable String name, long now) {
+    void add(int bit, @Nullable String name, long now) {
         ConsumerGroup group = new ConsumerGroup(bit, byPriority, name, now);
         byBit[bit] = group;
         all.add(group);
@@ -69,15 +78,15 @@ public final class ConsumerGroups {
                 .toList();
     }
 
-    /** The groups that get a message, without those that are done with it. */
-    List<ConsumerGroup> receivers(long bits, long finished) {
+    /**
+     * Returns the bits of the groups that still need a message. The first group inherits an
+     * untouched message whose groups are all gone.
+     */
+    long receivers(long bits, long finished) {
         if ((bits & mask) == 0) {
-            return finished == 0 ? List.of(all.get(0)) : List.of();
+            return finished == 0 ? 1L << all.get(0).bit : 0;
         }
-        if ((bits & mask) == 1L << all.get(0).bit && finished == 0) {
-            return List.of(all.get(0));
-        }
-        return all.stream().filter(g -> (1L << g.bit & bits & ~finished) != 0).toList();
+        return bits & mask & ~finished;
     }
 
     /** The group of that name, if there is one. */
@@ -90,12 +99,12 @@ public final class ConsumerGroups {
      *
      * @param queue for the message of the exception
      */
-    public ConsumerGroup join(String name, String queue, long now, QueueEffects after) {
+    public ConsumerGroup join(String name) {
         Optional<ConsumerGroup> known = find(name);
         if (known.isPresent()) {
             return known.get();
         }
-        after.changed = true;
+        step.effects().saveQueue();
         for (ConsumerGroup group : all) {
             if (group.name == null) {
                 group.name = name;
@@ -104,7 +113,7 @@ public final class ConsumerGroups {
         }
         for (int bit = 0; bit < MAX_GROUPS; bit++) {
             if (byBit[bit] == null) {
-                add(bit, name, now);
+                add(bit, name, step.now());
                 return at(bit);
             }
         }
@@ -118,9 +127,9 @@ public final class ConsumerGroups {
      *
      * @param queue for the message of the exception
      */
-    public void admit(ConsumerGroup group, boolean exclusive, String queue) {
-        List<LocalConsumer> there = group.consumers;
-        if (!there.isEmpty() && (exclusive || there.get(0).isExclusive())) {
+    private void admit(ConsumerGroup group, boolean exclusive) {
+        List<ConsumerState> there = group.consumers;
+        if (!there.isEmpty() && (exclusive || there.get(0).exclusive)) {
             String who =
                     group.name == null || group.name.isEmpty() ? "" : " of group " + group.name;
             String why =
@@ -128,7 +137,7 @@ public final class ConsumerGroups {
                             ? "it has "
                                     + there.size()
                                     + " already, so there can be no exclusive one"
-                            : "consumer '" + there.get(0).id() + "' is exclusive";
+                            : "consumer '" + there.get(0).name.id() + "' is exclusive";
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "no consumer" + who + " is taken at queue '" + queue + "': " + why,
@@ -150,8 +159,8 @@ public final class ConsumerGroups {
     }
 
     /** When the next group may have to be given up. */
-    public long nextEnd(long time) {
-        long next = QueueTimer.NEVER;
+    long nextEnd(long time) {
+        long next = Deadlines.NEVER;
         for (ConsumerGroup group : all) {
             if (group.consumers.isEmpty() && all.size() > 1) {
                 next = Math.min(next, Deadlines.after(group.emptySince, time));
@@ -161,62 +170,154 @@ public final class ConsumerGroups {
     }
 
     /** Whether a consumer takes part in its group at present. */
-    boolean isActive(LocalConsumer consumer) {
+    boolean isActive(ConsumerState consumer) {
         return !singleActive
                 || !consumer.group.consumers.isEmpty()
                         && consumer.group.consumers.get(0) == consumer;
     }
 
     /** The next consumer in turn that has room for a message that cannot wait. */
-    public @Nullable LocalConsumer nextWithRoom(ConsumerGroup group) {
+    @Nullable ConsumerState nextForUrgent(ConsumerGroup group) {
         int there = group.consumers.size();
-        return group.nextWithRoom(singleActive ? Math.min(1, there) : there);
+        return paused ? null : group.nextForUrgent(singleActive ? Math.min(1, there) : there);
     }
 
     /** A consumer has nothing to do. */
-    void suspend(LocalConsumer consumer) {
+    void suspend(ConsumerState consumer) {
         if (consumer.gone) {
             return;
         }
         if (consumer.credit() <= 0) {
-            consumer.activity = LocalConsumer.Activity.STALLED;
+            consumer.activity = ConsumerState.Activity.STALLED;
             return;
         }
-        consumer.activity = LocalConsumer.Activity.IDLE;
+        consumer.activity = ConsumerState.Activity.IDLE;
         if (isActive(consumer)) {
             consumer.group.idle.addLast(consumer);
         }
     }
 
     /** A consumer may have settled something. */
-    public void credited(LocalConsumer consumer, boolean paused, QueueEffects after) {
-        if (consumer.activity != LocalConsumer.Activity.STALLED || consumer.credit() <= 0) {
+    void credited(ConsumerState consumer) {
+        if (consumer.activity != ConsumerState.Activity.STALLED || consumer.credit() <= 0) {
             return;
         }
-        consumer.ready();
-        boolean work = consumer.group.line.deliverable() > 0 && isActive(consumer);
-        if (!paused && (work || consumer.line.deliverable() > 0)) {
-            consumer.activity = LocalConsumer.Activity.BUSY;
-            after.wake(consumer);
+        consumer.markAvailable(step.now());
+        boolean work = consumer.group.ready.deliverable() > 0 && isActive(consumer);
+        if (!paused && (work || consumer.ready.deliverable() > 0)) {
+            consumer.activity = ConsumerState.Activity.BUSY;
+            step.effects().wake(consumer);
         } else {
             suspend(consumer);
         }
     }
 
     /** Wakes that consumer, if it only waits for something to do. */
-    public void wake(LocalConsumer consumer, QueueEffects after) {
-        if (consumer.activity == LocalConsumer.Activity.IDLE) {
+    void wake(ConsumerState consumer) {
+        if (consumer.activity == ConsumerState.Activity.IDLE) {
             consumer.group.idle.remove(consumer);
-            consumer.activity = LocalConsumer.Activity.BUSY;
-            after.wake(consumer);
+            consumer.activity = ConsumerState.Activity.BUSY;
+            step.effects().wake(consumer);
         }
     }
 
     /** Wakes a consumer that has something to do although it may have no more to settle. */
-    public void wakeStalled(LocalConsumer consumer, QueueEffects after) {
-        if (consumer.activity == LocalConsumer.Activity.STALLED) {
-            consumer.activity = LocalConsumer.Activity.BUSY;
-            after.wake(consumer);
+    void wakeStalled(ConsumerState consumer) {
+        if (consumer.activity == ConsumerState.Activity.STALLED) {
+            consumer.activity = ConsumerState.Activity.BUSY;
+            step.effects().wake(consumer);
+        }
+    }
+
+    void wakeOne(ConsumerGroup group) {
+        ConsumerState idle = paused ? null : group.nextIdle();
+        if (idle != null) {
+            step.effects().wake(idle);
+        }
+    }
+
+    /** Wakes one idle consumer for each deliverable copy of a group. */
+    void wakeAll(ConsumerGroup group) {
+        for (int i = Math.min(group.ready.deliverable(), group.idle.size()); i > 0; i--) {
+            wakeOne(group);
+        }
+    }
+
+    private void wakeAll() {
+        for (ConsumerGroup group : all) {
+            wakeAll(group);
+            for (ConsumerState consumer : group.consumers) {
+                if (consumer.ready.deliverable() > 0) {
+                    wake(consumer);
+                }
+            }
+        }
+    }
+
+    void attach(ConsumerState consumer) {
+        admit(consumer.group, consumer.exclusive);
+        consumer.group.consumers.add(consumer);
+        consumer.markAvailable(step.now());
+    }
+
+    void detach(ConsumerState consumer) {
+        ConsumerGroup group = consumer.group;
+        boolean first = group.consumers.indexOf(consumer) == 0;
+        consumer.activity = ConsumerState.Activity.BUSY;
+        group.consumers.remove(consumer);
+        group.idle.remove(consumer);
+        if (group.consumers.isEmpty()) {
+            group.emptySince = step.now();
+        } else if (first && singleActive) {
+            group.consumers.get(0).markAvailable(step.now());
+            wake(group.consumers.get(0));
+        }
+    }
+
+    /** Raises a consumer's limit of unsettled deliveries. */
+    public void addCredit(ConsumerState consumer, int more) {
+        consumer.addCredit(more);
+        credited(consumer);
+    }
+
+    /** Passes a consumer's work to the others, because its executor has refused a task. */
+    public void refused(ConsumerState consumer) {
+        consumer.activity = ConsumerState.Activity.REFUSED;
+        wakeAll();
+    }
+
+    /** Wakes a consumer again after its executor has refused a task. */
+    public void retry(ConsumerState consumer) {
+        if (!consumer.gone && consumer.activity == ConsumerState.Activity.REFUSED) {
+            consumer.activity = ConsumerState.Activity.BUSY;
+            step.effects().wake(consumer);
+        }
+    }
+
+    public boolean isPaused() {
+        return paused;
+    }
+
+    /** Pauses or resumes deliveries. */
+    public void pause(boolean pause) {
+        paused = pause;
+        if (!pause) {
+            consumers().forEach(consumer -> consumer.markAvailable(step.now()));
+            wakeAll();
+        }
+    }
+
+    /** Returns a new list of all attached consumers. */
+    public List<ConsumerState> consumers() {
+        List<ConsumerState> consumers = new ArrayList<>();
+        all.forEach(group -> consumers.addAll(group.consumers));
+        return consumers;
+    }
+
+    void forEachReady(Consumer<ReadyCopies> sink) {
+        for (ConsumerGroup group : all) {
+            sink.accept(group.ready);
+            group.consumers.forEach(consumer -> sink.accept(consumer.ready));
         }
     }
 }

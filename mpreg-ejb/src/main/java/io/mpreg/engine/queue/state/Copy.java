@@ -1,68 +1,117 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.spi.Addressee;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a message: the message itself where one group consumes, one for each group or
- * consumer else. There is one for every message that waits, so it is small. Guarded by the queue's
+ * One copy of a message. A message has a copy for each consumer group. A BROADCAST or QUORUM has an
+ * <i>original</i> instead, which fans out into a copy for each consumer.
+ *
+ * <p>Every waiting message costs one of these objects, so keep it small. Guarded by the queue's
  * lock.
  */
-public class Copy {
+public sealed class Copy {
 
-    /** Where a copy is. */
-    enum Place {
-        /** In a line, deliverable or behind another of its ordering key. */
-        WAITING,
-        /** In the agenda, until it is due. */
-        DELAYED,
-        /** Nobody is there to whom it could be directed. */
-        HOMELESS,
-        /** The one to whom it is addressed is away. */
+    /** The states of a copy. Only {@link CopyLifecycle} changes them. */
+    enum State {
+        /** Created in the current step. */
+        NEW,
+        /** Waits for the end of the delay that it was sent with. */
+        SCHEDULED,
+        /** Waits for a consumer, or for an earlier copy with the same ordering key. */
+        READY,
+        /** In flight: delivered and not yet settled. */
+        DELIVERED,
+        /** Waits for its redelivery after a failure, and keeps its ordering key. */
+        BACKOFF,
+        /** Waits for its addressee to come back. */
         AWAY,
-        /** Delivered, not settled. */
-        IN_FLIGHT,
-        /** Among the dead letters. */
+        /** An original that waits for a consumer to fan out to. */
+        UNCLAIMED,
+        /** An original whose copies are with the consumers. */
+        FANNED_OUT,
+        /** A dead letter. */
         DEAD,
-        /** Done. */
-        GONE
+        /** Gone from the queue. */
+        DONE;
+
+        boolean isWaiting() {
+            return this == READY
+                    || this == SCHEDULED
+                    || this == BACKOFF
+                    || this == AWAY
+                    || this == UNCLAIMED;
+        }
+
+        boolean hasEnded() {
+            return this == DEAD || this == DONE;
+        }
     }
 
-    final long idHigh;
-    final long idLow;
-    public final long ref;
-    public final long sentAt;
-    public final DeliveryTerms terms;
-    public final int size;
+    /** The events that change the state of a copy. */
+    enum Event {
+        /** The message has a delay. */
+        DELAY,
+        /** The copy may be delivered from now on. */
+        OFFER,
+        /** A consumer has taken the copy. */
+        DELIVER,
+        /** A consumer has taken the copy, but it had expired. */
+        SKIP,
+        /** The consumer has acknowledged; for an original, enough consumers have. */
+        ACK,
+        /** The delivery is returned without counting as an attempt. */
+        RETURN,
+        /** The delivery has failed, and the next one may follow at once. */
+        RETRY,
+        /** The delivery has failed, and the next one follows after a pause. */
+        BACK_OFF,
+        /** No suitable consumer is attached. */
+        NO_CONSUMER,
+        /** The addressee is away. */
+        AWAIT,
+        /** The consumers have got their copies. */
+        FAN_OUT,
+        /** The copy becomes a dead letter. */
+        GIVE_UP,
+        /** Recovery has found a dead letter. */
+        FOUND_DEAD,
+        /** The copy has expired, was purged or redriven, or is no longer needed. */
+        DISCARD
+    }
 
-    /** When the queue took the message, by its own time: the low bits, see {@link #age}. */
-    public final int since;
+    private final long idHigh;
+    private final long idLow;
+    final long ref;
+    final long sentAt;
+    final DeliveryTerms terms;
+    final int size;
 
-    /** The place in the order of delivery. */
+    /** The low bits of the monotonic time of the send; see {@link #age}. */
+    final int since;
+
+    /** The consumer group, or {@link QueueStore#ALL} for a BROADCAST or QUORUM. */
+    final byte group;
+
+    /** The position in the delivery order. */
     long order;
 
-    /** How many deliveries failed. */
-    public short failed;
+    /** The number of failed deliveries. */
+    short failed;
 
-    /** The consumer group, or {@link QueueStore#ALL} for a copy that belongs to none. */
-    public final byte group;
+    State state = State.NEW;
+    @Nullable MessageContent cached;
 
-    Place state = Place.WAITING;
-    public @Nullable MessageContent cached;
+    /** The counts of all copies of the message; null if this is the only copy. */
+    @Nullable Siblings siblings;
 
-    /** What the copies of one message have in common; null if this is the only one. */
-    @Nullable FanOutState share;
-
-    /**
-     * @param since when the queue took the message, by its own time
-     */
-    public Copy(long ref, StoredHead head, int size, long since, int group) {
+    Copy(long ref, StoredHead head, int size, long since, int group) {
         this.ref = ref;
         this.idHigh = head.id().high();
         this.idLow = head.id().low();
@@ -73,7 +122,7 @@ public class Copy {
         this.group = (byte) group;
     }
 
-    Copy(Copy original, int group) {
+    private Copy(Copy original) {
         this.ref = original.ref;
         this.idHigh = original.idHigh;
         this.idLow = original.idLow;
@@ -82,61 +131,123 @@ public class Copy {
         this.size = original.size;
         this.since = original.since;
         this.order = original.order;
-        this.group = (byte) group;
-        this.cached = original.cached;
-        this.share = original.share;
+        this.group = original.group;
+        this.siblings = original.siblings;
     }
 
     public Ulid id() {
         return new Ulid(idHigh, idLow);
     }
 
-    /**
-     * How long ago the queue took the message, in milliseconds, whatever happened to the clock of
-     * the machine since.
-     *
-     * @param now the time in queues
-     * @param millis the time since 1970, which says about how much it is
-     */
-    public long age(long now, long millis) {
-        long about = millis - sentAt;
-        return Math.max(0, about + ((int) now - since - (int) about));
+    /** Returns the store's reference to the message. */
+    public long ref() {
+        return ref;
+    }
+
+    public long sentAt() {
+        return sentAt;
+    }
+
+    public int since() {
+        return since;
+    }
+
+    public DeliveryTerms terms() {
+        return terms;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    public int group() {
+        return group;
+    }
+
+    public int failures() {
+        return failed;
+    }
+
+    /** Returns the content, or null if only the store has it. */
+    public @Nullable MessageContent cached() {
+        return cached;
     }
 
     public boolean isWaiting() {
-        return switch (state) {
-            case WAITING, DELAYED, HOMELESS, AWAY -> true;
-            case IN_FLIGHT, DEAD, GONE -> false;
-        };
+        return state.isWaiting();
     }
 
-    /** A copy for one consumer. */
-    public static final class Directed extends Copy {
-        final LocalConsumer target;
+    boolean expires() {
+        return terms.expiresAt() != DeliveryTerms.NEVER;
+    }
 
-        /** As whom the consumer got it; null if it was not addressed to it in particular. */
+    /**
+     * Returns the age of the message in milliseconds, even if the wall clock was set since the
+     * send.
+     *
+     * @param now the monotonic time
+     * @param millis the wall-clock time, which only supplies the high bits
+     */
+    long age(long now, long millis) {
+        long about = millis - sentAt;
+        int correction = (int) now - since - (int) about;
+        return Math.max(0, about + correction);
+    }
+
+    FanOutState fanOut() {
+        if (siblings instanceof FanOutState message) {
+            return message;
+        }
+        throw new IllegalStateException("message " + id() + " is not a BROADCAST or QUORUM");
+    }
+
+    /** The number of copies of one message in each kind of state. */
+    static class Siblings {
+        int waiting;
+        int inFlight;
+        int dead;
+
+        int active() {
+            return waiting + inFlight;
+        }
+    }
+
+    /** A copy of an original for one consumer. */
+    abstract static sealed class Personal extends Copy {
+        /** The addressee that this copy serves; null if the consumer is not an addressee. */
         @Nullable Addressee addressee;
 
-        Directed(Copy original, LocalConsumer target, @Nullable Addressee addressee) {
-            super(original, QueueStore.ALL);
-            this.target = target;
+        Personal(Copy original, @Nullable Addressee addressee) {
+            super(original);
             this.addressee = addressee;
-        }
-
-        /** Whether it cannot be delivered again: its consumer has gone, or the message is done. */
-        boolean isOver() {
-            return target.gone || share != null && share.over;
         }
     }
 
-    /** A copy for somebody who is away. */
-    static final class Awaited extends Copy {
-        final Addressee addressee;
+    /** A copy for an attached consumer. */
+    static final class Directed extends Personal {
+        final ConsumerState target;
 
+        Directed(Copy original, ConsumerState target, @Nullable Addressee addressee) {
+            super(original, addressee);
+            this.target = target;
+        }
+
+        /**
+         * Returns whether redelivery is impossible because the consumer or the message has ended.
+         */
+        boolean isOrphan() {
+            return target.gone || fanOut().hasEnded();
+        }
+    }
+
+    /** A copy for an addressee that is away. */
+    static final class Awaited extends Personal {
         Awaited(Copy original, Addressee addressee) {
-            super(original, QueueStore.ALL);
-            this.addressee = addressee;
-            this.cached = null;
+            super(original, addressee);
+        }
+
+        ConsumerName name() {
+            return Objects.requireNonNull(addressee).name();
         }
     }
 }

@@ -1,180 +1,410 @@
 package io.mpreg.engine.queue.state;
 
+import static io.mpreg.engine.queue.state.Copy.Event.ACK;
+import static io.mpreg.engine.queue.state.Copy.Event.AWAIT;
+import static io.mpreg.engine.queue.state.Copy.Event.BACK_OFF;
+import static io.mpreg.engine.queue.state.Copy.Event.DELAY;
+import static io.mpreg.engine.queue.state.Copy.Event.DELIVER;
+import static io.mpreg.engine.queue.state.Copy.Event.DISCARD;
+import static io.mpreg.engine.queue.state.Copy.Event.FAN_OUT;
+import static io.mpreg.engine.queue.state.Copy.Event.FOUND_DEAD;
+import static io.mpreg.engine.queue.state.Copy.Event.GIVE_UP;
+import static io.mpreg.engine.queue.state.Copy.Event.NO_CONSUMER;
+import static io.mpreg.engine.queue.state.Copy.Event.OFFER;
+import static io.mpreg.engine.queue.state.Copy.Event.RETRY;
+import static io.mpreg.engine.queue.state.Copy.Event.RETURN;
+import static io.mpreg.engine.queue.state.Copy.Event.SKIP;
+import static io.mpreg.engine.queue.state.Copy.State.AWAY;
+import static io.mpreg.engine.queue.state.Copy.State.BACKOFF;
+import static io.mpreg.engine.queue.state.Copy.State.DEAD;
+import static io.mpreg.engine.queue.state.Copy.State.DELIVERED;
+import static io.mpreg.engine.queue.state.Copy.State.DONE;
+import static io.mpreg.engine.queue.state.Copy.State.FANNED_OUT;
+import static io.mpreg.engine.queue.state.Copy.State.NEW;
+import static io.mpreg.engine.queue.state.Copy.State.READY;
+import static io.mpreg.engine.queue.state.Copy.State.SCHEDULED;
+import static io.mpreg.engine.queue.state.Copy.State.UNCLAIMED;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.CANCEL_TIMER;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.DEQUEUE;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.ENQUEUE;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.FREE_KEY;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.KEEP_DEAD;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.PARK;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.RELEASE;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.REQUEUE;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.SET_TIMER;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.STORE_DEAD;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.STORE_DONE;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.STORE_FAILURES;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.UNLOAD;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.UNPARK;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.WATCH_EXPIRY;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.state.Copy.Event;
+import io.mpreg.engine.queue.state.Copy.State;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The ways in which copies leave a {@link QueueState}: acknowledged, expired, removed, or dead.
- * Guarded by the queue's lock.
+ * The life of a copy: the transition table, and the collections that hold the copies of one queue
+ * in each state. {@link #fire} is the only code that changes the state of a copy; a pair of state
+ * and event that is missing from the table is a bug and throws.
+ *
+ * <p>Actions change only memory. They add store writes, wake-ups and timers to the step's {@link
+ * QueueEffects}, which the caller carries out after the lock. Guarded by the queue's lock.
  */
-public final class CopyLifecycle {
+final class CopyLifecycle {
 
-    private final QueueState stock;
-    private final int number;
+    /** The columns are: state, event, next state, actions in order. */
+    static final List<Transition> TABLE =
+            List.of(
+                    on(NEW, DELAY, SCHEDULED, SET_TIMER),
+                    on(NEW, OFFER, READY, ENQUEUE),
+                    on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
+                    on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
+                    on(NEW, DISCARD, DONE, STORE_DONE),
+                    on(SCHEDULED, OFFER, READY, ENQUEUE),
+                    on(SCHEDULED, GIVE_UP, DEAD, CANCEL_TIMER, RELEASE, STORE_DEAD, KEEP_DEAD),
+                    on(SCHEDULED, DISCARD, DONE, CANCEL_TIMER, RELEASE, STORE_DONE),
+                    on(READY, DELIVER, DELIVERED),
+                    on(READY, SKIP, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                    on(READY, GIVE_UP, DEAD, DEQUEUE, RELEASE, STORE_DEAD, KEEP_DEAD),
+                    on(READY, DISCARD, DONE, DEQUEUE, RELEASE, STORE_DONE),
+                    on(DELIVERED, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                    on(DELIVERED, RETURN, READY, REQUEUE),
+                    on(DELIVERED, RETRY, READY, STORE_FAILURES, REQUEUE),
+                    on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
+                    on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
+                    on(DELIVERED, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                    on(BACKOFF, OFFER, READY, REQUEUE),
+                    on(
+                            BACKOFF,
+                            GIVE_UP,
+                            DEAD,
+                            CANCEL_TIMER,
+                            FREE_KEY,
+                            RELEASE,
+                            STORE_DEAD,
+                            KEEP_DEAD),
+                    on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
+                    on(DEAD, DISCARD, DONE, STORE_DONE),
+                    // BROADCAST and QUORUM only: the copy for an addressee that is away, then the
+                    // original.
+                    on(NEW, AWAIT, AWAY, PARK),
+                    on(AWAY, DISCARD, DONE, UNPARK, RELEASE),
+                    on(NEW, FAN_OUT, FANNED_OUT, UNLOAD),
+                    on(NEW, NO_CONSUMER, UNCLAIMED, PARK),
+                    on(SCHEDULED, FAN_OUT, FANNED_OUT, UNLOAD),
+                    on(SCHEDULED, NO_CONSUMER, UNCLAIMED, PARK),
+                    on(UNCLAIMED, FAN_OUT, FANNED_OUT, UNPARK, UNLOAD),
+                    on(UNCLAIMED, DISCARD, DONE, UNPARK, RELEASE, STORE_DONE),
+                    on(FANNED_OUT, FAN_OUT, FANNED_OUT),
+                    on(FANNED_OUT, NO_CONSUMER, UNCLAIMED, PARK, WATCH_EXPIRY),
+                    on(FANNED_OUT, ACK, DONE, RELEASE, STORE_DONE),
+                    on(FANNED_OUT, GIVE_UP, DEAD, RELEASE, STORE_DEAD, KEEP_DEAD),
+                    on(FANNED_OUT, DISCARD, DONE, RELEASE, STORE_DONE));
+
+    /** The actions of a transition. */
+    enum Action {
+        /** Adds the copy to the ready copies and wakes a consumer. */
+        ENQUEUE,
+        /** Puts the copy back at its old position and wakes a consumer. */
+        REQUEUE,
+        /** Removes the copy from the ready copies and frees its ordering key. */
+        DEQUEUE,
+        /** Passes the ordering key to the next copy and wakes a consumer for it. */
+        FREE_KEY,
+        /** Schedules the end of the delay or backoff. */
+        SET_TIMER,
+        /** Cancels the delay or backoff. */
+        CANCEL_TIMER,
+        /** Schedules the expiry, if the message has one. */
+        WATCH_EXPIRY,
+        /** Sets the copy aside until a suitable consumer attaches. */
+        PARK,
+        /** Undoes {@link #PARK}. */
+        UNPARK,
+        /** Drops the cached content and the scheduled expiry. */
+        UNLOAD,
+        /**
+         * Unloads; the last active copy also releases the capacity and pinned keys of the message.
+         */
+        RELEASE,
+        /** Adds a dead letter, and discards the oldest one beyond the limit. */
+        KEEP_DEAD,
+        /** Stores the number of failed deliveries. */
+        STORE_FAILURES,
+        /** Stores the dead letter's cause. */
+        STORE_DEAD,
+        /** Stores that the group is done; the last copy removes the message from the store. */
+        STORE_DONE
+    }
+
+    /** One row of the table. */
+    record Transition(State from, Event event, State to, List<Action> actions) {}
+
+    private static final int EVENTS = Event.values().length;
+    private static final @Nullable Transition[] INDEX = index();
+
+    final CopySchedule schedule = new CopySchedule();
+    final Set<Copy> unclaimed = new LinkedHashSet<>(0);
+    final AwayCopies away = new AwayCopies();
+    final DeadLetters dead;
+    final Deduplication deduplication;
+
+    private final int queue;
+    private final boolean keepsDead;
+    private final QueueStep step;
+    private final ConsumerGroups groups;
+    private final QueueCounters counters;
+    private final QueueCapacity capacity;
+
+    /** The number of messages with at least one waiting copy. */
+    private int depth;
+
+    CopyLifecycle(
+            int queue,
+            QueueSettings settings,
+            int maxDeadLetters,
+            QueueStep step,
+            ConsumerGroups groups,
+            QueueCounters counters,
+            QueueCapacity capacity) {
+        this.queue = queue;
+        this.keepsDead = settings.deadLetter();
+        this.dead = new DeadLetters(maxDeadLetters);
+        this.deduplication = new Deduplication(settings);
+        this.step = step;
+        this.groups = groups;
+        this.counters = counters;
+        this.capacity = capacity;
+    }
+
+    private static Transition on(State from, Event event, State to, Action... actions) {
+        return new Transition(from, event, to, List.of(actions));
+    }
+
+    private static @Nullable Transition[] index() {
+        @Nullable Transition[] index = new @Nullable Transition[State.values().length * EVENTS];
+        TABLE.forEach(row -> index[cell(row.from, row.event)] = row);
+        return index;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The index is never stored.
+    private static int cell(State state, Event event) {
+        return state.ordinal() * EVENTS + event.ordinal();
+    }
+
+    int depth() {
+        return depth;
+    }
+
+    /** Applies an event to a copy. */
+    void fire(Copy copy, Event event) {
+        fire(copy, event, 0, null);
+    }
+
+    /** Applies an event that makes the copy wait until a monotonic time. */
+    void fire(Copy copy, Event event, long due) {
+        fire(copy, event, due, null);
+    }
+
+    /** Applies an event that makes the copy a dead letter. */
+    void fire(Copy copy, Event event, DeadLetterCause cause) {
+        fire(copy, event, 0, cause);
+    }
+
+    private void fire(Copy copy, Event event, long due, @Nullable DeadLetterCause cause) {
+        Transition row = INDEX[cell(copy.state, event)];
+        if (row == null) {
+            throw new IllegalStateException(
+                    "event " + event + " is not allowed for a copy in state " + copy.state);
+        }
+        count(copy, -1);
+        copy.state = row.to;
+        count(copy, 1);
+        for (int i = 0; i < row.actions.size(); i++) {
+            switch (row.actions.get(i)) {
+                case ENQUEUE -> {
+                    ready(copy).add(copy);
+                    wake(copy);
+                }
+                case REQUEUE -> {
+                    ready(copy).putBack(copy);
+                    wake(copy);
+                }
+                case DEQUEUE -> leave(copy, true);
+                case FREE_KEY -> leave(copy, false);
+                case SET_TIMER -> {
+                    schedule.delay(copy, due);
+                    step.tickBy(due);
+                }
+                case CANCEL_TIMER -> schedule.delayCancelled();
+                case WATCH_EXPIRY -> watchExpiry(copy);
+                case PARK -> park(copy);
+                case UNPARK -> unpark(copy);
+                case UNLOAD -> unload(copy);
+                case RELEASE -> release(copy, event == ACK);
+                case KEEP_DEAD -> keepDead(copy, Objects.requireNonNull(cause));
+                case STORE_FAILURES -> step.effects().failed(copy);
+                case STORE_DEAD -> {
+                    counters.deadLettered++;
+                    step.effects().deadLetter(copy, Objects.requireNonNull(cause));
+                }
+                case STORE_DONE -> storeDone(copy);
+            }
+        }
+    }
+
+    /** Prepares a new copy: caches its content if there is space, and schedules its expiry. */
+    void load(Copy copy, @Nullable MessageContent content) {
+        if (content != null && capacity.tryCache(copy.size)) {
+            copy.cached = content;
+        }
+        watchExpiry(copy);
+    }
+
+    /** Makes a copy a dead letter, or discards it if the queue keeps no dead letters. */
+    void giveUp(Copy copy, DeadLetterCause cause) {
+        if (keepsDead) {
+            fire(copy, GIVE_UP, cause);
+        } else {
+            counters.dropped++;
+            fire(copy, DISCARD);
+        }
+    }
 
     /**
-     * @param number the queue's
+     * Releases the capacity and the pinned deduplication keys of a message without active copies.
      */
-    CopyLifecycle(QueueState stock, int number) {
-        this.stock = stock;
-        this.number = number;
-    }
-
-    /** A copy for a group was acknowledged. */
-    void acknowledged(Copy entry, QueueEffects after) {
-        entry.state = Copy.Place.GONE;
-        leaveLine(entry, false, after);
-        stock.ledger.leave(entry, true);
-        finish(entry, true, after);
-    }
-
-    /** Nobody has consumed for a group for long: what it has not had becomes dead letters. */
-    void giveUp(ConsumerGroup group, QueueEffects after) {
-        List<Copy> copies = group.line.all();
-        stock.agenda.allDelayed().stream().filter(e -> e.group == group.bit).forEach(copies::add);
-        String reason = "nobody consumed for group '" + group.name + "' for ";
-        for (Copy copy : copies) {
-            unplace(copy, after);
-            DeadLetterCause burial =
-                    new DeadLetterCause(
-                            reason + stock.hub.settings.groupTime(),
-                            copy.failed,
-                            "",
-                            stock.hub.millis());
-            bury(copy, false, burial, after);
-        }
-        stock.groups.remove(group);
-        after.changed = true;
-    }
-
-    /** Makes a dead letter of a copy, which waits nowhere. */
-    void bury(Copy entry, boolean inFlight, DeadLetterCause burial, QueueEffects after) {
-        if (entry instanceof Copy.Directed copy) {
-            stock.directing.failed(copy, burial, after);
+    void releaseMessage(Copy copy, boolean acknowledged) {
+        capacity.release(copy.size);
+        if (copy.terms.guarantee() != Guarantee.EXACTLY_ONCE) {
             return;
         }
-        leaveLine(entry, false, after);
-        stock.ledger.uncache(entry);
-        if (!stock.settings.deadLetter()) {
-            stock.counts.dropped++;
-            entry.state = Copy.Place.GONE;
-            stock.ledger.leave(entry, inFlight);
-            finish(entry, false, after);
-            return;
-        }
-        stock.counts.deadLettered++;
-        stock.ledger.leave(entry, inFlight);
-        if (entry.share == null || entry.share.active == 0) {
-            stock.ledger.ended(entry, false);
-        }
-        after.deadLetter(entry, burial);
-        remember(entry, burial, after);
-    }
-
-    /** Files a copy under the dead letters. */
-    public void remember(Copy entry, DeadLetterCause burial, QueueEffects after) {
-        entry.state = Copy.Place.DEAD;
-        stock.ledger.uncache(entry);
-        stock.ledger.stale(entry);
-        if (entry.share != null) {
-            entry.share.dead++;
-        }
-        DeadLetters.Dead pushedOut = stock.dead.add(entry, burial);
-        if (pushedOut != null) {
-            stock.counts.dropped++;
-            forget(pushedOut.copy(), after);
-        }
-    }
-
-    /** Lets go of a dead letter that is filed no more. */
-    public void forget(Copy entry, QueueEffects after) {
-        entry.state = Copy.Place.GONE;
-        if (entry.share != null) {
-            entry.share.dead--;
-        }
-        done(entry, after);
-    }
-
-    /** The time of a copy is up. */
-    void expire(Copy entry, boolean placed, QueueEffects after) {
-        stock.counts.expired++;
-        if (placed) {
-            unplace(entry, after);
+        if (acknowledged) {
+            deduplication.release(copy.terms, copy.id(), step.now());
         } else {
-            entry.state = Copy.Place.GONE;
-            leaveLine(entry, false, after);
+            deduplication.remove(copy.terms, copy.id());
         }
-        dismiss(entry, after);
     }
 
-    /** Lets go of a copy that waits, wherever it does. */
-    public void remove(Copy entry, QueueEffects after) {
-        unplace(entry, after);
-        dismiss(entry, after);
+    /** Schedules the end of a copy's wait for a monotonic time. */
+    void expireAt(Copy copy, long end) {
+        schedule.expire(copy, end);
+        step.tickBy(end);
     }
 
-    /* A waiting copy that is unplaced already. */
-    private void dismiss(Copy entry, QueueEffects after) {
-        if (entry.terms.isDirected()) {
-            stock.directing.dismissed(entry, after);
+    private void watchExpiry(Copy copy) {
+        if (copy.expires()) {
+            expireAt(copy, step.toMonotonic(copy, copy.terms.expiresAt()));
+        }
+    }
+
+    private void count(Copy copy, int change) {
+        Copy.Siblings all = copy.siblings;
+        if (all == null) {
+            depth += copy.isWaiting() ? change : 0;
+        } else if (copy.isWaiting()) {
+            depth += Integer.signum(all.waiting + change) - Integer.signum(all.waiting);
+            all.waiting += change;
+        } else if (copy.state == DELIVERED) {
+            all.inFlight += change;
+        } else if (copy.state == DEAD) {
+            all.dead += change;
+        }
+    }
+
+    private ReadyCopies ready(Copy copy) {
+        return copy instanceof Copy.Directed directed
+                ? directed.target.ready
+                : groups.at(copy.group).ready;
+    }
+
+    private void wake(Copy copy) {
+        if (copy instanceof Copy.Directed directed) {
+            groups.wake(directed.target);
         } else {
-            stock.ledger.leave(entry, false);
-            finish(entry, false, after);
+            groups.wakeOne(groups.at(copy.group));
         }
     }
 
-    void unplace(Copy entry, QueueEffects after) {
-        Copy.Place place = entry.state;
-        entry.state = Copy.Place.GONE;
-        switch (place) {
-            case WAITING -> leaveLine(entry, true, after);
-            case DELAYED -> {
-                stock.agenda.left();
-                if (entry.failed > 0) {
-                    leaveLine(entry, false, after);
-                }
-            }
-            case HOMELESS -> stock.homeless.remove(entry);
-            case AWAY -> stock.absent.remove((Copy.Awaited) entry);
-            default -> throw new IllegalStateException("a copy does not wait but is " + place);
+    private void leave(Copy copy, boolean wasQueued) {
+        ReadyCopies ready = ready(copy);
+        ready.leave(copy, wasQueued);
+        if (copy.terms.orderingKey().isPresent() && ready.deliverable() > 0) {
+            wake(copy);
         }
     }
 
-    private void leaveLine(Copy entry, boolean waited, QueueEffects after) {
-        if (entry instanceof Copy.Directed copy) {
-            copy.target.line.leave(copy, waited);
-        } else if (entry.group >= 0) {
-            ConsumerGroup group = stock.groups.at(entry.group);
-            group.line.leave(entry, waited);
-            if (entry.terms.orderingKey().isPresent() && group.line.deliverable() > 0) {
-                stock.wakeOne(group, after);
-            }
-        }
-    }
-
-    /* A copy of a group has left. */
-    private void finish(Copy entry, boolean acknowledged, QueueEffects after) {
-        stock.ledger.uncache(entry);
-        stock.ledger.stale(entry);
-        FanOutState share = entry.share;
-        if (share == null || share.active == 0) {
-            stock.ledger.ended(entry, acknowledged);
-        }
-        done(entry, after);
-    }
-
-    private void done(Copy entry, QueueEffects after) {
-        FanOutState share = entry.share;
-        if (share == null || share.active == 0 && share.dead == 0) {
-            over(entry, after);
+    private void park(Copy copy) {
+        if (copy instanceof Copy.Awaited awaited) {
+            away.add(awaited);
+            copy.fanOut().awaited.add(awaited);
         } else {
-            after.finish(entry.ref, entry.group);
+            unclaimed.add(copy);
         }
     }
 
-    /** Everyone is done with a message. */
-    void over(Copy entry, QueueEffects after) {
-        after.finish(
-                entry.ref, stock.seen.marks(number, entry, stock.hub.now(), stock.hub.millis()));
+    private void unpark(Copy copy) {
+        if (copy instanceof Copy.Awaited awaited) {
+            away.remove(awaited);
+            copy.fanOut().awaited.remove(awaited);
+        } else {
+            unclaimed.remove(copy);
+        }
+    }
+
+    private void unload(Copy copy) {
+        if (copy.cached != null) {
+            copy.cached = null;
+            capacity.uncache(copy.size);
+        }
+        if (copy.expires() || copy instanceof Copy.Awaited) {
+            schedule.stale();
+        }
+    }
+
+    private void release(Copy copy, boolean acknowledged) {
+        unload(copy);
+        if (copy instanceof Copy.Directed directed) {
+            copy.fanOut().remove(directed);
+            directed.target.copies.remove(directed);
+        } else if (endsMessage(copy)) {
+            releaseMessage(copy, acknowledged);
+        }
+    }
+
+    /* A BROADCAST or QUORUM ends with its original, any other message with its last active copy. */
+    private static boolean endsMessage(Copy copy) {
+        return copy.siblings == null
+                || (copy.terms.isDirected()
+                        ? !(copy instanceof Copy.Personal)
+                        : copy.siblings.active() == 0);
+    }
+
+    private void keepDead(Copy copy, DeadLetterCause cause) {
+        DeadLetters.Dead evicted = dead.add(copy, cause);
+        if (evicted != null) {
+            counters.dropped++;
+            fire(evicted.copy(), DISCARD);
+        }
+    }
+
+    private void storeDone(Copy copy) {
+        if (endsMessage(copy) && (copy.siblings == null || copy.siblings.dead == 0)) {
+            step.effects()
+                    .finish(copy.ref, deduplication.marks(queue, copy, step.now(), step.millis()));
+        } else if (!(copy instanceof Copy.Personal)) {
+            step.effects().finish(copy.ref, copy.group);
+        }
     }
 }

@@ -19,15 +19,11 @@ final class CopyRing {
         return size;
     }
 
-    @Nullable Copy first() {
-        return slots[head];
-    }
-
-    void insert(Copy entry) {
+    void insert(Copy copy) {
         if (size == slots.length) {
             resize(slots.length * 2);
         }
-        int at = place(entry.order);
+        int at = place(copy.order);
         if (at < size / 2) {
             head = index(-1);
             size++;
@@ -40,12 +36,12 @@ final class CopyRing {
             }
             size++;
         }
-        slots[index(at)] = entry;
+        slots[index(at)] = copy;
     }
 
     @Nullable Copy poll() {
-        Copy entry = slots[head];
-        if (entry != null) {
+        Copy copy = slots[head];
+        if (copy != null) {
             slots[head] = null;
             head = index(1);
             size--;
@@ -53,14 +49,14 @@ final class CopyRing {
                 resize(slots.length / 2);
             }
         }
-        return entry;
+        return copy;
     }
 
     /** Shows the entries in order, until the sink has enough. */
     boolean forEach(Predicate<Copy> sink) {
         for (int i = 0; i < size; i++) {
-            Copy entry = slots[index(i)];
-            if (entry != null && !sink.test(entry)) {
+            Copy copy = slots[index(i)];
+            if (copy != null && !sink.test(copy)) {
                 return false;
             }
         }
@@ -70,8 +66,8 @@ final class CopyRing {
     /** Shows the entries behind those of an order, until the sink has enough. */
     void after(long order, Predicate<Copy> sink) {
         for (int i = place(order); i < size; i++) {
-            Copy entry = slots[index(i)];
-            if (entry != null && !sink.test(entry)) {
+            Copy copy = slots[index(i)];
+            if (copy != null && !sink.test(copy)) {
                 return;
             }
         }
@@ -96,8 +92,8 @@ final class CopyRing {
     }
 
     private long orderAt(int at) {
-        Copy entry = slots[index(at)];
-        return entry == null ? Long.MAX_VALUE : entry.order;
+        Copy copy = slots[index(at)];
+        return copy == null ? Long.MAX_VALUE : copy.order;
     }
 
     private int index(int at) {

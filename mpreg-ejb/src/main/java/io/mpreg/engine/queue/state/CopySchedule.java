@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.live.QueueTimer;
+import io.mpreg.engine.time.Deadlines;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What is due later: messages that are delayed, and the ends of those that expire. Guarded by the
  * queue's lock.
  */
-public final class CopySchedule {
+final class CopySchedule {
 
     private static final int COMPACT_FROM = 1024;
 
@@ -22,30 +22,29 @@ public final class CopySchedule {
     /** When the next thing is due. */
     long next() {
         Due first = dues.peek();
-        return first == null ? QueueTimer.NEVER : first.at;
+        return first == null ? Deadlines.NEVER : first.at;
     }
 
     int delayed() {
         return delayed;
     }
 
-    void delay(Copy entry, long due) {
-        entry.state = Copy.Place.DELAYED;
+    void delay(Copy copy, long due) {
         delayed++;
-        dues.add(new Due(due, count++, entry, false));
+        dues.add(new Due(due, count++, copy, false));
     }
 
-    void expire(Copy entry, long due) {
-        dues.add(new Due(due, count++, entry, true));
+    void expire(Copy copy, long due) {
+        dues.add(new Due(due, count++, copy, true));
     }
 
-    /** Notes that a delayed entry has left before it was due. */
-    void left() {
+    /** Notes that a delayed copy has left before it was due. */
+    void delayCancelled() {
         delayed--;
         stale();
     }
 
-    /** Notes that an entry whose end is here is gone. */
+    /** Notes that an copy whose end is here is gone. */
     void stale() {
         stale++;
         if (stale > COMPACT_FROM && stale > dues.size() / 2) {
@@ -71,16 +70,16 @@ public final class CopySchedule {
     }
 
     /** Everything that is delayed, in no order. */
-    public void forEachDelayed(Consumer<Copy> sink) {
+    void forEachDelayed(Consumer<Copy> sink) {
         for (Due due : dues) {
             if (!due.end && due.matters()) {
-                sink.accept(due.entry);
+                sink.accept(due.copy);
             }
         }
     }
 
     /** Shows everything that is delayed with when it is due, in no order. */
-    public void forEachDelay(Consumer<Due> sink) {
+    void forEachDelay(Consumer<Due> sink) {
         for (Due due : dues) {
             if (!due.end && due.matters()) {
                 sink.accept(due);
@@ -89,30 +88,30 @@ public final class CopySchedule {
     }
 
     /** Everything that is delayed, the earliest first. */
-    public List<Copy> allDelayed() {
-        return dues.stream().filter(d -> !d.end && d.matters()).sorted().map(d -> d.entry).toList();
+    List<Copy> allDelayed() {
+        return dues.stream().filter(d -> !d.end && d.matters()).sorted().map(d -> d.copy).toList();
     }
 
     /** Something that is due. */
-    public static final class Due implements Comparable<Due> {
-        public final long at;
-        public final long number;
-        public final Copy entry;
+    static final class Due implements Comparable<Due> {
+        final long at;
+        final long number;
+        final Copy copy;
 
-        /** Whether it is the end of the entry rather than of its delay. */
+        /** Whether it is the end of the copy rather than of its delay. */
         final boolean end;
 
-        Due(long at, long number, Copy entry, boolean end) {
+        Due(long at, long number, Copy copy, boolean end) {
             this.at = at;
             this.number = number;
-            this.entry = entry;
+            this.copy = copy;
             this.end = end;
         }
 
         boolean matters() {
             return end
-                    ? entry.state != Copy.Place.GONE && entry.state != Copy.Place.DEAD
-                    : entry.state == Copy.Place.DELAYED;
+                    ? !copy.state.hasEnded() && copy.state != Copy.State.FANNED_OUT
+                    : copy.state == Copy.State.SCHEDULED || copy.state == Copy.State.BACKOFF;
         }
 
         @Override

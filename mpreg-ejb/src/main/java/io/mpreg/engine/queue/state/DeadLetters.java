@@ -13,15 +13,11 @@ import org.jspecify.annotations.Nullable;
 public final class DeadLetters {
 
     private final Map<Key, Dead> letters = new LinkedHashMap<>(0);
-    private final int most;
+    private final int limit;
     private long numbers;
 
-    DeadLetters(int most) {
-        this.most = most;
-    }
-
-    int size() {
-        return letters.size();
+    DeadLetters(int limit) {
+        this.limit = limit;
     }
 
     /**
@@ -29,10 +25,10 @@ public final class DeadLetters {
      *
      * @return the oldest one, which has to go for it
      */
-    @Nullable Dead add(Copy entry, DeadLetterCause burial) {
-        Dead dead = new Dead(entry, burial, numbers++);
-        letters.put(Key.of(entry), dead);
-        if (letters.size() <= most) {
+    @Nullable Dead add(Copy copy, DeadLetterCause cause) {
+        Dead dead = new Dead(copy, cause, numbers++);
+        letters.put(Key.of(copy), dead);
+        if (letters.size() <= limit) {
             return null;
         }
         Dead oldest = letters.values().iterator().next();
@@ -80,8 +76,8 @@ public final class DeadLetters {
     public record Dead(Copy copy, DeadLetterCause cause, long number) {}
 
     private record Key(long ref, int group) {
-        static Key of(Copy entry) {
-            return new Key(entry.ref, entry.group);
+        static Key of(Copy copy) {
+            return new Key(copy.ref, copy.group);
         }
     }
 }

@@ -3,8 +3,9 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.engine.queue.live.PendingSend;
+import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.queue.spi.ContentFingerprint;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -17,6 +18,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +34,9 @@ public final class Deduplication {
     private final Dedupe dedupe;
     private final long window;
     private final Map<DedupeKey, Mark> recent = new LinkedHashMap<>(0);
-    private final Map<DedupeKey, PendingSend.First> pinned = new HashMap<>(0);
+    private final Map<DedupeKey, FirstSend> pinned = new HashMap<>(0);
 
-    /** The fingerprints that are remembered, by the ids of the messages: no entry has its own. */
+    /** The fingerprints that are remembered, by the ids of the messages: no copy has its own. */
     private final Map<Ulid, DedupeKey> prints = new HashMap<>(0);
 
     Deduplication(QueueSettings settings) {
@@ -76,10 +78,10 @@ public final class Deduplication {
     }
 
     /** The send that brought one of these first, if it is remembered. */
-    public PendingSend.@Nullable First find(List<DedupeKey> keys, long now) {
+    public @Nullable FirstSend find(List<DedupeKey> keys, long now) {
         forget(now);
         for (DedupeKey key : keys) {
-            PendingSend.First held = pinned.get(key);
+            FirstSend held = pinned.get(key);
             if (held != null) {
                 return held;
             }
@@ -97,8 +99,7 @@ public final class Deduplication {
      * @param keys by what; for the window
      * @param lasting those of them that last until the message is released
      */
-    public void add(
-            List<DedupeKey> keys, List<DedupeKey> lasting, PendingSend.First first, long now) {
+    public void add(List<DedupeKey> keys, List<DedupeKey> lasting, FirstSend first, long now) {
         // Another message may have one of them meanwhile where this one was a dead letter.
         lasting.forEach(key -> pinned.putIfAbsent(key, first));
         for (DedupeKey key : keys) {
@@ -109,7 +110,7 @@ public final class Deduplication {
     }
 
     /** Remembers it until then. */
-    public void add(DedupeKey key, PendingSend.First first, long until, long now) {
+    public void add(DedupeKey key, FirstSend first, long until, long now) {
         Mark before = recent.remove(key);
         if (before != null) {
             prints.remove(before.first.id(), key);
@@ -125,7 +126,7 @@ public final class Deduplication {
     void release(DeliveryTerms terms, Ulid id, long now) {
         for (DedupeKey key : lasting(terms, id)) {
             if (unpin(key, id)) {
-                add(key, PendingSend.First.known(id), Deadlines.after(now, window), now);
+                add(key, FirstSend.known(id), Deadlines.after(now, window), now);
             }
         }
     }
@@ -136,12 +137,12 @@ public final class Deduplication {
     }
 
     private boolean unpin(DedupeKey key, Ulid id) {
-        PendingSend.First held = pinned.get(key);
+        FirstSend held = pinned.get(key);
         return held != null && held.id().equals(id) && pinned.remove(key, held);
     }
 
     /** Does not remember a send any more. */
-    public void remove(List<DedupeKey> keys, PendingSend.First first) {
+    public void remove(List<DedupeKey> keys, FirstSend first) {
         for (DedupeKey key : keys) {
             unpin(key, first.id());
             Mark mark = recent.get(key);
@@ -159,13 +160,13 @@ public final class Deduplication {
      * @param now the time in queues
      * @param millis the same time since 1970
      */
-    List<StoredMark> marks(int queue, Copy entry, long now, long millis) {
-        if (dedupe == Dedupe.OFF && entry.terms.guarantee() != Guarantee.EXACTLY_ONCE) {
+    List<StoredMark> marks(int queue, Copy copy, long now, long millis) {
+        if (dedupe == Dedupe.OFF && copy.terms.guarantee() != Guarantee.EXACTLY_ONCE) {
             return List.of();
         }
-        Ulid id = entry.id();
+        Ulid id = copy.id();
         List<StoredMark> marks = new ArrayList<>(2);
-        for (DedupeKey key : keys(entry.terms, id, prints.get(id))) {
+        for (DedupeKey key : keys(copy.terms, id, prints.get(id))) {
             Mark mark = recent.get(key);
             if (mark != null && mark.first.id().equals(id) && mark.until > now) {
                 long until = Deadlines.after(millis, Deadlines.after(mark.until, -now));
@@ -173,10 +174,6 @@ public final class Deduplication {
             }
         }
         return marks;
-    }
-
-    int size() {
-        return recent.size() + pinned.size();
     }
 
     private void forget(long now) {
@@ -191,5 +188,16 @@ public final class Deduplication {
         }
     }
 
-    private record Mark(PendingSend.First first, long until) {}
+    private record Mark(FirstSend first, long until) {}
+
+    /** The send that first used a key. Its duplicates wait for its outcome. */
+    public record FirstSend(Ulid id, CompletableFuture<SendReceipt> outcome) {
+        /** Returns a send that has already succeeded. */
+        public static FirstSend known(Ulid id) {
+            return new FirstSend(
+                    id,
+                    CompletableFuture.completedFuture(
+                            new SendReceipt(id, id.toString(), false, Durability.DISK)));
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ abstract sealed class DeliveryOrder {
         return byPriority ? new ByPriority() : new ByOrder();
     }
 
-    abstract void insert(Copy entry);
+    abstract void insert(Copy copy);
 
     /** The first one, which leaves. */
     abstract @Nullable Copy poll();
@@ -29,8 +30,8 @@ abstract sealed class DeliveryOrder {
         private final CopyRing ring = new CopyRing();
 
         @Override
-        void insert(Copy entry) {
-            ring.insert(entry);
+        void insert(Copy copy) {
+            ring.insert(copy);
         }
 
         @Override
@@ -54,8 +55,8 @@ abstract sealed class DeliveryOrder {
         private final TreeMap<Integer, CopyRing> rings = new TreeMap<>(Comparator.reverseOrder());
 
         @Override
-        void insert(Copy entry) {
-            rings.computeIfAbsent(entry.terms.priority(), p -> new CopyRing()).insert(entry);
+        void insert(Copy copy) {
+            rings.computeIfAbsent(copy.terms.priority(), p -> new CopyRing()).insert(copy);
         }
 
         @Override
@@ -64,11 +65,11 @@ abstract sealed class DeliveryOrder {
             if (first == null) {
                 return null;
             }
-            Copy entry = first.getValue().poll();
+            Copy copy = first.getValue().poll();
             if (first.getValue().size() == 0) {
                 rings.remove(first.getKey());
             }
-            return entry;
+            return copy;
         }
 
         @Override
@@ -84,7 +85,7 @@ abstract sealed class DeliveryOrder {
         @Override
         void after(BrowsePosition place, Predicate<Copy> sink) {
             boolean[] more = {true};
-            Predicate<Copy> noting = entry -> more[0] = sink.test(entry);
+            Predicate<Copy> noting = copy -> more[0] = sink.test(copy);
             for (Map.Entry<Integer, CopyRing> ring : rings.entrySet()) {
                 if (ring.getKey() <= place.rank() && more[0]) {
                     ring.getValue()

@@ -3,7 +3,7 @@ package io.mpreg.engine.queue.state;
 import java.util.Arrays;
 
 /** How often something happens, over the last ten full seconds. Guarded by the queue's lock. */
-public final class EventRate {
+final class EventRate {
 
     private static final int SECONDS = 10;
     private static final int SLOTS = SECONDS + 1;
@@ -30,7 +30,7 @@ public final class EventRate {
     }
 
     /** Times per second; over the time since the beginning while that is shorter. */
-    public double perSecond(long now) {
+    double perSecond(long now) {
         turn(Math.floorDiv(now, MILLIS));
         long sum = -counts[slot];
         for (int count : counts) {

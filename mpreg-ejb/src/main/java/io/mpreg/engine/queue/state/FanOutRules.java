@@ -1,295 +1,289 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.api.Guarantee;
-import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.spi.Addressee;
+import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
-import java.util.ArrayList;
+import io.mpreg.engine.queue.state.Copy.Event;
+import io.mpreg.engine.queue.state.Copy.State;
+import io.mpreg.engine.time.Deadlines;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of which every consumer gets a copy of its own: BROADCAST and QUORUM. Part of a {@link
- * QueueState}.
+ * Chooses the events for BROADCAST and QUORUM messages, of which each consumer gets its own copy.
+ * Guarded by the queue's lock.
  *
- * <p>Those who are waited for while they are away are {@linkplain Addressing its addressees}. A
- * message whose copies are all done without having reached what it asks for goes to the consumers
- * that have come since; if there are none it waits, homeless, for the next.
+ * <p>The <i>addressees</i> of a message are the consumers that are attached at the send and can be
+ * recognised by group and id. The message waits for an addressee that is away, even across a
+ * restart. It stops waiting when the consumer is closed, when the message reaches the age at which
+ * consumer groups are abandoned, or after a minute if a client generated the id.
+ *
+ * <p>If all copies end without enough acknowledgements, the message goes to the consumers that have
+ * attached since, or waits for the next one.
  */
-public final class FanOutRules {
+final class FanOutRules {
 
-    private final QueueState stock;
+    private static final int MAX_ADDRESSEES = 1024;
+    private static final long RECONNECT_TIMEOUT_MS = 60_000;
 
-    FanOutRules(QueueState stock) {
-        this.stock = stock;
+    private final CopyLifecycle copies;
+    private final ConsumerGroups groups;
+    private final QueueStep step;
+    private final long groupTimeout;
+
+    /** The addressees of the messages that are being stored. */
+    private final Set<PendingAddressees> pending = new LinkedHashSet<>(0);
+
+    FanOutRules(CopyLifecycle copies, ConsumerGroups groups, QueueStep step, long groupTimeout) {
+        this.copies = copies;
+        this.groups = groups;
+        this.step = step;
+        this.groupTimeout = groupTimeout;
     }
 
-    void accept(Copy original, List<Addressee> to, StoredCopies states, QueueEffects after) {
-        FanOutState share = new FanOutState();
-        share.original = original;
-        original.share = share;
-        states.acknowledged().forEach(share::acknowledge);
-        DeadLetterCause burial = states.dead().get(QueueStore.ALL);
-        if (burial != null) {
-            share.over = true;
-            stock.ledger.ended(original, false);
-            original.cached = null;
-            stock.exits.remember(original, burial, after);
-            return;
-        }
-        share.addressed = !to.isEmpty();
-        for (Addressee addressee : to) {
-            ConsumerName who = addressee.name();
-            if (!states.acknowledged().contains(who) && !states.left().contains(who)) {
-                share.expected.put(who, addressee);
+    PendingAddressees address() {
+        Map<ConsumerName, Optional<Addressee>> attached = new LinkedHashMap<>();
+        for (ConsumerState consumer : groups.consumers()) {
+            if (consumer.idKind != ConsumerIdKind.NONE) {
+                Addressee addressee =
+                        new Addressee(consumer.name, consumer.idKind == ConsumerIdKind.NAME);
+                // Two consumers with one name could not be told apart when one comes back.
+                attached.merge(
+                        consumer.name, Optional.of(addressee), (one, other) -> Optional.empty());
             }
         }
-        stock.ledger.enter(original);
-        stock.ledger.cache(original);
-        stock.start(original, after);
+        PendingAddressees addressees =
+                new PendingAddressees(
+                        attached.values().stream()
+                                .flatMap(Optional::stream)
+                                .limit(MAX_ADDRESSEES)
+                                .toList());
+        if (!addressees.all().isEmpty()) {
+            pending.add(addressees);
+        }
+        return addressees;
     }
 
-    /** Directs a message to everyone who is there, and to those who are expected. */
-    void place(Copy entry, QueueEffects after) {
-        if (entry instanceof Copy.Directed copy) {
-            putBack(copy, after);
-            return;
+    void abandon(PendingAddressees addressees) {
+        pending.remove(addressees);
+    }
+
+    StoredCopies stored(PendingAddressees addressees, long ref) {
+        pending.remove(addressees);
+        StoredCopies stored = StoredCopies.FRESH;
+        for (ConsumerName name : addressees.closed()) {
+            stored = stored.left(name);
+            step.effects().left(ref, name);
         }
-        FanOutState share = share(entry);
-        List<LocalConsumer> there = new ArrayList<>();
-        Set<ConsumerName> away = new LinkedHashSet<>(share.expected.keySet());
-        for (ConsumerGroup group : stock.groups.all()) {
-            for (LocalConsumer consumer : group.consumers) {
-                away.remove(consumer.receiver());
-                if (!share.isDone(consumer)) {
-                    there.add(consumer);
-                }
-            }
+        return stored;
+    }
+
+    /**
+     * Creates a copy for each attached consumer that is not done, and for each addressee that is
+     * away.
+     */
+    void fanOut(Copy original) {
+        FanOutState message = original.fanOut();
+        List<ConsumerState> attached = groups.consumers();
+        Map<ConsumerName, Addressee> away = new LinkedHashMap<>(message.expected);
+        attached.forEach(consumer -> away.remove(consumer.name));
+        away.values().forEach(addressee -> await(original, addressee, (short) 0));
+        attached.removeIf(message::isDone);
+        Set<ConsumerName> served = new HashSet<>();
+        for (ConsumerState consumer : attached) {
+            Addressee addressee = message.expected.get(consumer.name);
+            direct(
+                    original,
+                    consumer,
+                    addressee != null && served.add(consumer.name) ? addressee : null,
+                    (short) 0);
         }
-        away.forEach(who -> stock.addressing.await(entry, share.expected.get(who), 0));
-        Set<ConsumerName> reached = new LinkedHashSet<>();
-        for (LocalConsumer consumer : there) {
-            ConsumerName who = consumer.receiver();
-            boolean expected = share.expected.containsKey(who) && reached.add(who);
-            direct(entry, consumer, expected ? share.expected.get(who) : null, after);
-        }
-        if (share.active > 1) {
-            leave(entry);
-        } else if (isReached(share)) {
-            leave(entry);
-            over(share, true, after);
+        if (!attached.isEmpty() || !away.isEmpty()) {
+            copies.fire(original, Event.FAN_OUT);
+        } else if (message.addressed && message.isAcknowledgedBroadcast()) {
+            // All addressees were done before a restart.
+            copies.fire(original, Event.FAN_OUT);
+            copies.fire(original, Event.ACK);
         } else {
-            entry.state = Copy.Place.HOMELESS;
-            stock.homeless.add(entry);
+            copies.fire(original, Event.NO_CONSUMER);
         }
     }
 
-    /* The message itself waits nowhere any more: its copies do. */
-    private void leave(Copy original) {
-        original.state = Copy.Place.GONE;
-        stock.ledger.leave(original, false);
-        stock.ledger.uncache(original);
-        stock.ledger.stale(original);
+    /** Gives a new consumer the copies that wait for its name, and the unclaimed messages. */
+    void attached(ConsumerState consumer) {
+        for (Copy.Awaited copy : copies.away.of(consumer.name)) {
+            handOver(copy, consumer);
+            copies.fire(copy, Event.DISCARD);
+        }
+        for (Copy original : List.copyOf(copies.unclaimed)) {
+            if (!original.fanOut().isDone(consumer)) {
+                direct(original, consumer, null, (short) 0);
+                copies.fire(original, Event.FAN_OUT);
+            }
+        }
     }
 
-    /* Whether a message that nobody has to work on any more may go. */
-    private static boolean isReached(FanOutState share) {
-        Copy original = share.original;
-        return share.addressed
-                && original != null
-                && original.terms.guarantee() == Guarantee.BROADCAST
-                && share.acknowledgements > 0;
+    /**
+     * Reassigns the waiting copies of a consumer that has ended. Copies in flight stay until they
+     * are settled.
+     */
+    void detached(ConsumerState consumer) {
+        for (Copy.Directed copy : List.copyOf(consumer.copies)) {
+            if (copy.state != State.DELIVERED) {
+                reassign(copy);
+            } else if (!consumer.mayReturn && copy.addressee != null) {
+                step.effects().left(copy.ref, consumer.name);
+                copy.fanOut().forget(copy.addressee);
+                copy.addressee = null;
+            }
+        }
+        if (consumer.mayReturn || consumer.idKind == ConsumerIdKind.NONE) {
+            return;
+        }
+        // A closed consumer also stops being an addressee of the messages that have not fanned out
+        // yet.
+        pending.forEach(addressees -> addressees.close(consumer.name));
+        copies.schedule.forEachDelayed(
+                copy -> {
+                    if (copy.state == State.SCHEDULED
+                            && copy.terms.isDirected()
+                            && copy.fanOut().expected.remove(consumer.name) != null) {
+                        step.effects().left(copy.ref, consumer.name);
+                    }
+                });
     }
 
-    Copy.Directed direct(
-            Copy original,
-            LocalConsumer consumer,
-            @Nullable Addressee addressee,
-            QueueEffects after) {
+    /** Ends an orphaned copy. Its addressee gets a new one if it is back or may come back. */
+    void reassign(Copy.Directed copy) {
+        ConsumerState consumer = copy.target;
+        FanOutState message = copy.fanOut();
+        Addressee addressee = copy.addressee;
+        boolean closed = consumer.gone && !consumer.mayReturn;
+        if (addressee != null && !closed && !message.hasEnded()) {
+            Optional<ConsumerState> successor =
+                    consumer.group.consumers.stream()
+                            .filter(other -> other.name.equals(consumer.name))
+                            .findFirst();
+            if (successor.isPresent()) {
+                handOver(copy, successor.get());
+                copy.addressee = null;
+            } else if (waitsUntil(copy, addressee) > step.now()) {
+                await(message.original, addressee, copy.failed);
+                copy.addressee = null;
+            }
+        }
+        cancel(copy);
+        if (addressee != null && closed && !message.hasEnded()) {
+            step.effects().left(copy.ref, addressee.name());
+        }
+    }
+
+    void acknowledge(Copy.Directed copy) {
+        FanOutState message = copy.fanOut();
+        if (message.hasEnded()) {
+            end(copy, Event.ACK);
+            // The end of the message may not be stored yet, and the confirmation has to wait for
+            // it.
+            step.effects().finish(copy.ref, QueueStore.ALL);
+            return;
+        }
+        ConsumerName name = message.acknowledge(copy);
+        end(copy, Event.ACK);
+        if (message.hasQuorum()) {
+            message.waitingCopies().forEach(other -> end(other, Event.DISCARD));
+            copies.fire(message.original, Event.ACK);
+            return;
+        }
+        conclude(message);
+        if (!message.hasEnded()) {
+            step.effects().acknowledged(copy.ref, name);
+        }
+    }
+
+    /**
+     * Ends a copy that has failed for good. The message becomes a dead letter after its last copy.
+     */
+    void giveUp(Copy.Directed copy, DeadLetterCause cause) {
+        copy.fanOut().failure = cause;
+        cancel(copy);
+    }
+
+    /** Ends a copy whose consumer no longer takes part. */
+    void cancel(Copy.Personal copy) {
+        end(copy, Event.DISCARD);
+        conclude(copy.fanOut());
+    }
+
+    /** Ends an expired or purged copy. The message is discarded with its last copy. */
+    void discard(Copy.Personal copy, Event event) {
+        end(copy, event);
+        FanOutState message = copy.fanOut();
+        if (message.active() == 0 && !message.hasEnded()) {
+            copies.fire(message.original, Event.DISCARD);
+        }
+    }
+
+    private void end(Copy.Personal copy, Event event) {
+        copy.fanOut().forget(copy.addressee);
+        copies.fire(copy, event);
+    }
+
+    /* Decides the outcome of a message once its last copy has ended. */
+    private void conclude(FanOutState message) {
+        if (message.hasEnded() || message.active() > 0) {
+            return;
+        }
+        if (message.failure != null) {
+            copies.giveUp(message.original, message.failure);
+        } else if (message.isAcknowledgedBroadcast()) {
+            copies.fire(message.original, Event.ACK);
+        } else {
+            fanOut(message.original);
+        }
+    }
+
+    private void handOver(Copy.Personal from, ConsumerState to) {
+        Copy.Directed existing = from.fanOut().copy(to);
+        if (existing == null) {
+            direct(from.fanOut().original, to, from.addressee, from.failed);
+        } else {
+            existing.addressee = from.addressee;
+        }
+    }
+
+    private void direct(
+            Copy original, ConsumerState consumer, @Nullable Addressee addressee, short failed) {
         Copy.Directed copy = new Copy.Directed(original, consumer, addressee);
-        share(original).add(copy);
+        copy.failed = failed;
+        original.fanOut().add(copy);
         consumer.copies.add(copy);
-        stock.ledger.enter(copy);
-        stock.ledger.cache(copy);
-        if (copy.terms.expiresAt() != DeliveryTerms.NEVER) {
-            stock.expireLater(copy);
-        }
-        consumer.line.add(copy);
-        stock.groups.wake(consumer, after);
-        return copy;
+        copies.load(copy, original.cached);
+        copies.fire(copy, Event.OFFER);
     }
 
-    void putBack(Copy.Directed copy, QueueEffects after) {
-        copy.target.line.putBack(copy);
-        if (copy.isOver()) {
-            stock.addressing.leave(copy, after);
-        } else {
-            stock.groups.wake(copy.target, after);
-        }
+    private void await(Copy original, Addressee addressee, short failed) {
+        Copy.Awaited copy = new Copy.Awaited(original, addressee);
+        copy.failed = failed;
+        copies.fire(copy, Event.AWAIT);
+        copies.expireAt(copy, waitsUntil(copy, addressee));
     }
 
-    void acknowledged(Copy.Directed copy, QueueEffects after) {
-        FanOutState share = share(copy);
-        if (share.over) {
-            release(copy, true, after);
-            // It is confirmed when the end of the message is stored, which may be under way.
-            after.finish(copy.ref, QueueStore.ALL);
-            return;
+    /* Returns the monotonic time until which a message waits for an addressee. */
+    private long waitsUntil(Copy copy, Addressee addressee) {
+        long end = step.now() + RECONNECT_TIMEOUT_MS;
+        if (addressee.named()) {
+            long from = step.toMonotonic(copy, Math.max(copy.sentAt, copy.terms.notBefore()));
+            end = Deadlines.after(from, groupTimeout);
         }
-        ConsumerName receiver = known(copy, share);
-        share.acknowledge(receiver);
-        share.done.add(copy.target);
-        share.forget(copy.addressee);
-        release(copy, true, after);
-        boolean enough =
-                copy.terms.guarantee() == Guarantee.QUORUM
-                        && share.acknowledgements >= copy.terms.requiredAcks();
-        if (enough) {
-            for (Copy.Directed other : share.copies()) {
-                if (other.isWaiting()) {
-                    stock.exits.unplace(other, after);
-                    drop(other, false);
-                }
-            }
-            stock.addressing.dropAll(share);
-            over(share, true, after);
-            return;
-        }
-        settle(share, after);
-        if (!share.over) {
-            after.acknowledged(copy.ref, receiver);
-        }
-    }
-
-    /* Who acknowledged, if nobody else who got the message has the same name. */
-    private static ConsumerName known(Copy.Directed copy, FanOutState share) {
-        ConsumerName receiver = copy.target.receiver();
-        if (copy.addressee != null) {
-            return receiver;
-        }
-        return share.isTaken(receiver) ? new ConsumerName(receiver.group(), "") : receiver;
-    }
-
-    /** A copy is not to be delivered again; the message is a dead letter when all are done. */
-    void failed(Copy.Directed copy, DeadLetterCause burial, QueueEffects after) {
-        share(copy).failure = burial;
-        share(copy).forget(copy.addressee);
-        release(copy, true, after);
-        settle(share(copy), after);
-    }
-
-    /** A copy goes because its consumer has, or because the message is over. */
-    void cancel(Copy.Directed copy, QueueEffects after) {
-        share(copy).forget(copy.addressee);
-        if (copy.isWaiting()) {
-            stock.exits.unplace(copy, after);
-            drop(copy, false);
-        } else {
-            release(copy, true, after);
-        }
-        settle(share(copy), after);
-    }
-
-    /** A copy, or a message without one, is given up while it waits. */
-    void dismissed(Copy entry, QueueEffects after) {
-        FanOutState share = share(entry);
-        if (entry instanceof Copy.Directed copy) {
-            share.forget(copy.addressee);
-            drop(copy, false);
-        } else if (entry instanceof Copy.Awaited copy) {
-            share.forget(copy.addressee);
-            stock.addressing.drop(copy);
-        } else {
-            stock.ledger.leave(entry, false);
-            stock.ledger.uncache(entry);
-            stock.ledger.stale(entry);
-        }
-        if (share.active == 0 && !share.over) {
-            over(share, false, after);
-        }
-    }
-
-    /** What waits for the first consumer is for this one. */
-    public void arrived(LocalConsumer consumer, QueueEffects after) {
-        for (Copy entry : new ArrayList<>(stock.homeless)) {
-            if (!share(entry).isDone(consumer)) {
-                stock.homeless.remove(entry);
-                direct(entry, consumer, null, after);
-                leave(entry);
-            }
-        }
-    }
-
-    private void release(Copy.Directed copy, boolean inFlight, QueueEffects after) {
-        copy.state = Copy.Place.GONE;
-        copy.target.line.leave(copy, false);
-        drop(copy, inFlight);
-        if (copy.target.line.deliverable() > 0) {
-            stock.groups.wake(copy.target, after);
-        }
-    }
-
-    private void drop(Copy.Directed copy, boolean inFlight) {
-        copy.state = Copy.Place.GONE;
-        share(copy).remove(copy);
-        copy.target.copies.remove(copy);
-        stock.ledger.leave(copy, inFlight);
-        stock.ledger.uncache(copy);
-        stock.ledger.stale(copy);
-    }
-
-    /** Looks what follows for a message from the end of one of its copies. */
-    void settle(FanOutState share, QueueEffects after) {
-        if (share.over || share.active > 0 || share.original == null) {
-            return;
-        }
-        Copy original = share.original;
-        boolean broadcast = original.terms.guarantee() == Guarantee.BROADCAST;
-        if (share.failure != null) {
-            die(share, original, share.failure, after);
-        } else if (broadcast && share.acknowledgements > 0) {
-            over(share, true, after);
-        } else {
-            stock.ledger.enter(original);
-            if (original.terms.expiresAt() != DeliveryTerms.NEVER) {
-                stock.expireLater(original);
-            }
-            place(original, after);
-        }
-    }
-
-    private void die(FanOutState share, Copy original, DeadLetterCause burial, QueueEffects after) {
-        share.over = true;
-        stock.ledger.ended(original, false);
-        if (!stock.settings.deadLetter()) {
-            stock.counts.dropped++;
-            stock.exits.over(original, after);
-            return;
-        }
-        stock.counts.deadLettered++;
-        after.deadLetter(original, burial);
-        stock.exits.remember(original, burial, after);
-    }
-
-    private void over(FanOutState share, boolean acknowledged, QueueEffects after) {
-        share.over = true;
-        Copy original = share.original;
-        if (original != null) {
-            stock.ledger.ended(original, acknowledged);
-            stock.exits.over(original, after);
-        }
-    }
-
-    static FanOutState share(Copy entry) {
-        if (entry.share == null) {
-            throw new IllegalStateException("a directed copy has no share");
-        }
-        return entry.share;
+        return copy.expires() ? Math.min(end, step.toMonotonic(copy, copy.terms.expiresAt())) : end;
     }
 }

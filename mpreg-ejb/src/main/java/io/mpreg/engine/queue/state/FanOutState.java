@@ -1,113 +1,124 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.api.Guarantee;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.StoredCopies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the copies of one message have in common. Guarded by the queue's lock. */
-final class FanOutState {
+/** The progress of one BROADCAST or QUORUM message. Guarded by the queue's lock. */
+final class FanOutState extends Copy.Siblings {
 
-    /** Copies that wait or are in flight. */
-    int active;
+    final Copy original;
 
-    /** Of these, those in flight. */
-    int inFlight;
+    /** True if the message was sent with addressees. */
+    final boolean addressed;
 
-    /** Copies that are dead letters. */
-    int dead;
+    /** The addressees that are not done. Each has exactly one copy after the fan-out. */
+    final Map<ConsumerName, Addressee> expected = new LinkedHashMap<>(0);
 
-    /** Why a directed copy could not be delivered, once that happened. */
+    final Set<Copy.Awaited> awaited = new LinkedHashSet<>(0);
+
+    /** The cause with which a copy has failed for good, if one has. */
     @Nullable DeadLetterCause failure;
 
-    /** The consumers that acknowledged directed copies since the node started. */
-    final Set<LocalConsumer> done = new HashSet<>(0);
+    private final Map<ConsumerState, Copy.Directed> directed = new LinkedHashMap<>(0);
+    private final Map<ConsumerName, Integer> copiesByName = new HashMap<>(0);
 
-    /** How many directed copies were acknowledged. */
-    int acknowledgements;
+    /** The consumers that have acknowledged since the node started. */
+    private final Set<ConsumerState> done = new HashSet<>(0);
 
     private final Set<ConsumerName> acknowledged = new HashSet<>(0);
+    private int acknowledgements;
 
-    /** Whether it is known to whom the message was addressed. */
-    boolean addressed;
-
-    /** The addressees that are not done with it; each has a copy once there are copies. */
-    final Map<ConsumerName, Addressee> expected = new HashMap<>(0);
-
-    /** The copies of those who are away. */
-    final Set<Copy.Awaited> awaited = new HashSet<>(0);
-
-    /** Whether the message as a whole is done. */
-    boolean over;
-
-    /** The message itself where its copies are directed. */
-    @Nullable Copy original;
-
-    /** The directed copies that are not done. */
-    private final Map<LocalConsumer, Copy.Directed> copies = new LinkedHashMap<>(0);
-
-    /** How many copies there are for consumers of the same name. */
-    private final Map<ConsumerName, Integer> namesakes = new HashMap<>(0);
-
-    /** Files a directed copy. */
-    void add(Copy.Directed copy) {
-        copies.put(copy.target, copy);
-        namesakes.merge(copy.target.receiver(), 1, Integer::sum);
-    }
-
-    /** A directed copy is done. */
-    void remove(Copy.Directed copy) {
-        if (copies.remove(copy.target, copy)) {
-            namesakes.computeIfPresent(
-                    copy.target.receiver(), (name, count) -> count == 1 ? null : count - 1);
+    FanOutState(Copy original, List<Addressee> addressees, StoredCopies stored) {
+        this.original = original;
+        this.addressed = !addressees.isEmpty();
+        acknowledged.addAll(stored.acknowledged());
+        acknowledgements = stored.acknowledged().size();
+        for (Addressee addressee : addressees) {
+            ConsumerName name = addressee.name();
+            if (!acknowledged.contains(name) && !stored.left().contains(name)) {
+                expected.put(name, addressee);
+            }
         }
     }
 
-    /** The copies that are not done. */
-    List<Copy.Directed> copies() {
-        return new ArrayList<>(copies.values());
+    boolean hasEnded() {
+        return original.state.hasEnded();
     }
 
-    /** The copy for a consumer, if it is not done. */
-    Copy.@Nullable Directed copy(LocalConsumer consumer) {
-        return copies.get(consumer);
+    boolean isAcknowledgedBroadcast() {
+        return original.terms.guarantee() == Guarantee.BROADCAST && acknowledgements > 0;
     }
 
-    /** Whether somebody else of that name has a copy, or had one, or is expected. */
-    boolean isTaken(ConsumerName receiver) {
-        return acknowledged.contains(receiver)
-                || expected.containsKey(receiver)
-                || namesakes.getOrDefault(receiver, 0) > 1;
+    boolean hasQuorum() {
+        return original.terms.guarantee() == Guarantee.QUORUM
+                && acknowledgements >= original.terms.requiredAcks();
     }
 
-    /** A directed copy was acknowledged. */
-    void acknowledge(ConsumerName receiver) {
+    void add(Copy.Directed copy) {
+        directed.put(copy.target, copy);
+        copiesByName.merge(copy.target.name, 1, Integer::sum);
+    }
+
+    void remove(Copy.Directed copy) {
+        if (directed.remove(copy.target, copy)) {
+            copiesByName.computeIfPresent(
+                    copy.target.name, (name, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    Copy.@Nullable Directed copy(ConsumerState consumer) {
+        return directed.get(consumer);
+    }
+
+    List<Copy.Personal> waitingCopies() {
+        List<Copy.Personal> all = new ArrayList<>(directed.values());
+        all.removeIf(copy -> !copy.isWaiting());
+        all.addAll(awaited);
+        return all;
+    }
+
+    /**
+     * Counts an acknowledgement and returns the name to store for it. The id is empty if another
+     * consumer of the message has the same name.
+     */
+    ConsumerName acknowledge(Copy.Directed copy) {
+        ConsumerName name = copy.target.name;
+        if (copy.addressee == null && isAmbiguous(name)) {
+            name = new ConsumerName(name.group(), "");
+        }
         acknowledgements++;
-        acknowledged.add(receiver);
+        acknowledged.add(name);
+        done.add(copy.target);
+        return name;
     }
 
-    /** Whether that consumer has acknowledged the message. */
-    boolean isDone(LocalConsumer consumer) {
-        return done.contains(consumer) || acknowledged.contains(consumer.receiver());
+    private boolean isAmbiguous(ConsumerName name) {
+        return acknowledged.contains(name)
+                || expected.containsKey(name)
+                || copiesByName.getOrDefault(name, 0) > 1;
     }
 
-    /** Expects nothing more of an addressee, if it is one. */
+    /** Returns whether the consumer has acknowledged the message. */
+    boolean isDone(ConsumerState consumer) {
+        return done.contains(consumer) || acknowledged.contains(consumer.name);
+    }
+
+    /** Stops waiting for an addressee. */
     void forget(@Nullable Addressee addressee) {
         if (addressee != null) {
             expected.remove(addressee.name());
         }
-    }
-
-    /** Whether something of the message waits. */
-    boolean waits() {
-        return active > inFlight;
     }
 }

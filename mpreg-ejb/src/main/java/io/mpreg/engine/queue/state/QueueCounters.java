@@ -1,29 +1,29 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.api.queue.QueueStats;
 import org.HdrHistogram.Histogram;
 
 /** What a queue has done since its node started. Guarded by the queue's lock. */
-public final class QueueCounters {
+final class QueueCounters {
 
     private static final int DIGITS = 2;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final double MICROS_PER_MILLI = 1_000;
 
-    public long sent;
-    public long delivered;
-    public long acknowledged;
-    public long failed;
-    public long expired;
-    public long requeued;
-    public long deadLettered;
+    long sent;
+    long delivered;
+    long acknowledged;
+    long failed;
+    long expired;
+    long requeued;
+    long deadLettered;
 
     /** Messages that were given up and not kept. */
-    public long dropped;
+    long dropped;
 
-    public final EventRate sending;
-    public final EventRate delivering;
-    public final EventRate acknowledging;
+    final EventRate sending;
+    final EventRate delivering;
+    final EventRate acknowledging;
 
     /** How long consumers worked on what they acknowledged, in microseconds; grows as needed. */
     private final Histogram processing = new Histogram(DIGITS);
@@ -37,7 +37,7 @@ public final class QueueCounters {
         acknowledging = new EventRate(now);
     }
 
-    public void sent(long now) {
+    void sent(long now) {
         sent++;
         sending.count(now);
     }
@@ -48,25 +48,44 @@ public final class QueueCounters {
     }
 
     /**
-     * A message was acknowledged.
-     *
-     * @param now the time of the clock, in nanoseconds
-     * @param handedAt when the listener got it; negative if it did not
+     * Counts an acknowledgement. {@code handedAt} is negative if the listener never got the
+     * delivery.
      */
-    void acknowledged(long now, long handedAt) {
+    void acknowledged(long now, long nanos, long handedAt) {
         acknowledged++;
-        acknowledging.count(now / QueueContext.NANOS_PER_MILLI);
+        acknowledging.count(now);
         if (handedAt >= 0) {
-            processing.recordValue(Math.max(0, now - handedAt) / NANOS_PER_MICRO);
+            processing.recordValue(Math.max(0, nanos - handedAt) / NANOS_PER_MICRO);
         }
     }
 
+    QueueStats stats(long now, int depth, int inFlight, long oldestAge) {
+        return new QueueStats(
+                sent,
+                delivered,
+                acknowledged,
+                failed,
+                expired,
+                requeued,
+                deadLettered,
+                depth,
+                inFlight,
+                oldestAge,
+                successRate(),
+                sending.perSecond(now),
+                delivering.perSecond(now),
+                acknowledging.perSecond(now),
+                processingMs(50),
+                processingMs(95),
+                processingMs(99));
+    }
+
     /** A percentile of the time that consumers worked on what they acknowledged, in ms. */
-    public double processingMs(double percentile) {
+    double processingMs(double percentile) {
         return processing.getValueAtPercentile(percentile) / MICROS_PER_MILLI;
     }
 
-    public double successRate() {
+    double successRate() {
         long ended = acknowledged + deadLettered;
         return ended == 0 ? 1 : acknowledged / (double) ended;
     }

@@ -1,13 +1,11 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.live.LocalConsumer;
-import io.mpreg.engine.queue.live.LocalDelivery;
-import io.mpreg.engine.queue.live.QueueEvents;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,45 +14,63 @@ import org.jspecify.annotations.Nullable;
 /** What has to be done without the queue's lock after something was done under it. */
 public final class QueueEffects {
 
-    private @Nullable LocalConsumer wake;
-    private @Nullable List<LocalConsumer> moreWakes;
+    /** The effects of a step that has none; never changed. */
+    static final QueueEffects NONE = new QueueEffects();
+
+    private @Nullable ConsumerState wake;
+    private @Nullable List<ConsumerState> moreWakes;
     private @Nullable Change change;
     private @Nullable List<Change> moreChanges;
 
-    private final QueueEvents trail;
-    private @Nullable List<FailedDelivery> setbacks;
+    private @Nullable List<FailedDelivery> failures;
 
-    public QueueEffects(QueueEvents trail) {
-        this.trail = trail;
+    private boolean savesQueue;
+    private long nextTick = Deadlines.NEVER;
+
+    QueueEffects() {}
+
+    void saveQueue() {
+        savesQueue = true;
     }
 
-    /** Whether the queue itself has to be stored again. */
-    public boolean changed;
+    /** Returns whether the queue's definition has to be stored again. */
+    public boolean savesQueue() {
+        return savesQueue;
+    }
+
+    void tickAt(long due) {
+        nextTick = due;
+    }
+
+    /**
+     * Returns the monotonic time by which a tick is needed, or {@link Deadlines#NEVER} for no
+     * change.
+     */
+    public long nextTick() {
+        return nextTick;
+    }
 
     /** Deliveries that did not end well. */
-    public List<FailedDelivery> setbacks() {
-        return setbacks == null ? List.of() : setbacks;
+    public List<FailedDelivery> failures() {
+        return failures == null ? List.of() : failures;
     }
 
-    void setback(LocalDelivery delivery, Optional<String> error, Optional<DeadLetterCause> burial) {
-        setbacks = setbacks == null ? new ArrayList<>() : setbacks;
-        setbacks.add(new FailedDelivery(delivery, error, burial, trail.reserve()));
+    void report(DeliveryState delivery, Optional<String> error, Optional<DeadLetterCause> cause) {
+        failures = failures == null ? new ArrayList<>() : failures;
+        failures.add(new FailedDelivery(delivery, error, cause));
     }
 
     /**
      * A delivery that did not end well.
      *
      * @param error why it failed; empty if it was only returned
-     * @param burial set if the message is a dead letter now
+     * @param cause set if the message is a dead letter now
      * @param place the place of its event, before those of whatever the message does next
      */
     public record FailedDelivery(
-            LocalDelivery delivery,
-            Optional<String> error,
-            Optional<DeadLetterCause> burial,
-            long place) {}
+            DeliveryState delivery, Optional<String> error, Optional<DeadLetterCause> cause) {}
 
-    public void wake(LocalConsumer consumer) {
+    void wake(ConsumerState consumer) {
         if (wake == null) {
             wake = consumer;
         } else {
@@ -64,7 +80,7 @@ public final class QueueEffects {
     }
 
     /** A group is done with a message. */
-    public void finish(long ref, int group) {
+    void finish(long ref, int group) {
         add((store, level, progress) -> store.finish(ref, group, level, progress));
     }
 
@@ -82,17 +98,17 @@ public final class QueueEffects {
         add((store, level, progress) -> store.left(ref, receiver, level, progress));
     }
 
-    void failed(Copy entry) {
-        long ref = entry.ref;
-        int group = entry.group;
-        int times = entry.failed;
+    void failed(Copy copy) {
+        long ref = copy.ref;
+        int group = copy.group;
+        int times = copy.failed;
         add((store, level, progress) -> store.failed(ref, group, times, level, progress));
     }
 
-    public void deadLetter(Copy entry, DeadLetterCause burial) {
-        long ref = entry.ref;
-        int group = entry.group;
-        add((store, level, progress) -> store.deadLetter(ref, group, burial, level, progress));
+    void deadLetter(Copy copy, DeadLetterCause cause) {
+        long ref = copy.ref;
+        int group = copy.group;
+        add((store, level, progress) -> store.deadLetter(ref, group, cause, level, progress));
     }
 
     /**
@@ -100,18 +116,18 @@ public final class QueueEffects {
      *
      * @param progress learns when the last change is as safe as the level says
      */
-    public void carryOut(QueueStore store, Durability level, QueueStore.Progress progress) {
+    public void writeTo(QueueStore store, Durability level, QueueStore.Progress progress) {
         if (change == null) {
             progress.reached(0, level);
         } else if (moreChanges == null) {
-            change.carryOut(store, level, progress);
+            change.writeTo(store, level, progress);
         } else {
-            change.carryOut(store, level, QueueStore.Progress.IGNORED);
+            change.writeTo(store, level, QueueStore.Progress.IGNORED);
             for (int i = 0; i < moreChanges.size(); i++) {
                 boolean last = i == moreChanges.size() - 1;
                 moreChanges
                         .get(i)
-                        .carryOut(store, level, last ? progress : QueueStore.Progress.IGNORED);
+                        .writeTo(store, level, last ? progress : QueueStore.Progress.IGNORED);
             }
         }
     }
@@ -121,7 +137,7 @@ public final class QueueEffects {
             wake.wake();
         }
         if (moreWakes != null) {
-            moreWakes.forEach(LocalConsumer::wake);
+            moreWakes.forEach(ConsumerState::wake);
         }
     }
 
@@ -137,6 +153,6 @@ public final class QueueEffects {
     /** Something that the store has to be told. */
     @FunctionalInterface
     private interface Change {
-        void carryOut(QueueStore store, Durability level, QueueStore.Progress progress);
+        void writeTo(QueueStore store, Durability level, QueueStore.Progress progress);
     }
 }

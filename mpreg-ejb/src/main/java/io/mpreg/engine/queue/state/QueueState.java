@@ -1,430 +1,602 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
-import io.mpreg.engine.queue.live.LocalConsumer;
-import io.mpreg.engine.queue.live.LocalDelivery;
-import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.live.QueueTimer;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.Copy.Event;
+import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a queue holds, and how it passes from one state to the next. Guarded by the queue's lock;
- * what has to be done outside the lock is left in an {@link QueueEffects}.
+ * The state machine of one queue. Each command chooses events for the copies that it concerns, and
+ * the table in {@link CopyLifecycle} applies them.
  *
- * <p>Every copy of a message is in exactly one {@link Copy.Place}. A message counts against the
- * depth as long as one of its copies waits or is in flight.
+ * <p>The machine is deterministic: the same seed, times and commands give the same deliveries and
+ * effects. It reads no clock, draws no random number and iterates no collection in hash order. The
+ * node's free memory decides only whether content is cached.
+ *
+ * <p><b>Threads.</b> The caller takes the queue's lock, calls {@link #begin}, the commands and
+ * {@link #end}, releases the lock and carries out the effects.
  */
 public final class QueueState {
 
-    final QueueContext hub;
-    public final QueueSettings settings;
-    public final QueueCounters counts;
-    public final AckTimeouts timeouts = new AckTimeouts();
-    public final CopySchedule agenda = new CopySchedule();
-    public final Set<Copy> homeless = new LinkedHashSet<>(0);
-    public final AwayCopies absent = new AwayCopies();
-    public final DeadLetters dead;
-    public final Deduplication seen;
-    public final ConsumerGroups groups;
-    public final QueueAccounts ledger;
-    public final QueueTimer alarm;
-    final RedeliveryPolicy retries;
-    public final FanOutRules directing;
-    public final Addressing addressing;
-    public final CopyLifecycle exits;
+    /** The pause that stands for the queue's own backoff. */
+    public static final long DEFAULT_PAUSE = -1;
 
-    public boolean paused;
+    final CopyLifecycle copies;
+    final ConsumerGroups groups;
+    final AckTimeouts inFlight = new AckTimeouts();
 
-    /** Whether the queue is deleted: what comes now goes at once. */
-    public boolean discarded;
-
+    private final QueueStep step = new QueueStep();
+    private final QueueSettings settings;
+    private final Duration groupTime;
+    private final long groupTimeout;
     private final long ackTimeout;
-    private long orders;
+    private final QueueCapacity capacity;
+    private final QueueCounters counters;
+    private final RedeliveryPolicy redelivery;
+    private final FanOutRules fanOut;
 
-    /** Of which none comes again after a restart: a client may still have one of before. */
-    private long deliveries;
+    private boolean deleted;
+    private long nextOrder;
+    private long nextDelivery;
 
+    /**
+     * Creates a queue without messages.
+     *
+     * @param now the monotonic time in milliseconds
+     * @param seed the first delivery number, from which the jitter is derived too. It must differ
+     *     after a restart, because a client may still hold an old delivery id.
+     */
     public QueueState(
-            QueueContext hub,
-            int number,
-            QueueSettings settings,
-            ConsumerGroups groups,
-            Runnable tick) {
-        this.hub = hub;
-        this.counts = new QueueCounters(hub.now());
-        this.settings = settings;
+            StoredQueue queue,
+            QueueEngineSettings limits,
+            QueueCapacity capacity,
+            long now,
+            long seed) {
+        this.settings = queue.settings();
+        this.groupTime = limits.groupTime();
+        this.groupTimeout = Deadlines.millis(groupTime);
         this.ackTimeout = Deadlines.millis(settings.ackTimeout());
-        this.groups = groups;
-        this.dead = new DeadLetters(hub.settings.maxDeadLetters());
-        this.seen = new Deduplication(settings);
-        this.ledger = new QueueAccounts(hub, settings, agenda, seen);
-        this.alarm = new QueueTimer(hub, tick);
-        this.retries = new RedeliveryPolicy(hub, settings);
-        this.exits = new CopyLifecycle(this, number);
-        this.directing = new FanOutRules(this);
-        this.addressing = new Addressing(this);
-        this.deliveries = hub.random.nextLong(1L << 40);
-    }
-
-    public static boolean byPriority(QueueSettings settings) {
-        return settings.type() == QueueType.PRIORITY;
+        this.capacity = capacity;
+        this.counters = new QueueCounters(now);
+        this.redelivery = new RedeliveryPolicy(settings, limits.maxBackoff());
+        this.groups = new ConsumerGroups(queue, step, now);
+        this.copies =
+                new CopyLifecycle(
+                        queue.number(),
+                        settings,
+                        limits.maxDeadLetters(),
+                        step,
+                        groups,
+                        counters,
+                        capacity);
+        this.fanOut = new FanOutRules(copies, groups, step, groupTimeout);
+        this.nextDelivery = seed;
+        step.begin(now, 0);
     }
 
     /**
-     * Takes in a message, whose room has been taken.
+     * Begins a step.
      *
-     * @param since when the queue took it, by its own time
+     * @param now the monotonic time in milliseconds
+     * @param millis the wall-clock time in milliseconds since 1970
+     */
+    public void begin(long now, long millis) {
+        step.begin(now, millis);
+    }
+
+    /** Ends the step and returns its effects. */
+    public QueueEffects end() {
+        return step.end();
+    }
+
+    /** Returns the monotonic time of the step. */
+    public long now() {
+        return step.now();
+    }
+
+    public ConsumerGroups groups() {
+        return groups;
+    }
+
+    public Deduplication deduplication() {
+        return copies.deduplication;
+    }
+
+    public DeadLetters deadLetters() {
+        return copies.dead;
+    }
+
+    // Sending
+
+    /** Chooses the addressees of a BROADCAST or QUORUM that is about to be stored. */
+    public PendingAddressees address() {
+        return fanOut.address();
+    }
+
+    /** Forgets the addressees of a message that could not be stored. */
+    public void abandon(PendingAddressees addressees) {
+        fanOut.abandon(addressees);
+    }
+
+    /**
+     * Adds a stored message whose capacity the sender has taken.
+     *
+     * @param since the monotonic time of the send
      */
     public void accept(
+            long ref,
+            StoredMessage message,
+            int size,
+            long since,
+            @Nullable PendingAddressees addressees) {
+        if (deleted) {
+            step.effects().finish(ref, QueueStore.ALL);
+            return;
+        }
+        counters.sent(step.now());
+        StoredCopies stored =
+                addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
+        add(ref, message.head(), size, since, message.content(), stored);
+    }
+
+    /** Adds a message that recovery has found, even beyond the capacity. */
+    public void recover(long ref, StoredHead head, int size, long since, StoredCopies stored) {
+        capacity.force(size);
+        add(ref, head, size, since, null, stored);
+    }
+
+    /** Adds a stored message directly to the dead letters. */
+    public void acceptDead(long ref, StoredMessage message, DeadLetterCause cause) {
+        Copy copy = new Copy(ref, message.head(), message.content().size(), step.now(), 0);
+        copies.fire(copy, Event.GIVE_UP, cause);
+    }
+
+    /** Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now. */
+    public void acceptUrgent(StoredMessage message) {
+        counters.sent(step.now());
+        boolean reached = false;
+        for (ConsumerGroup group : groups.all()) {
+            ConsumerState consumer = groups.nextForUrgent(group);
+            if (consumer != null) {
+                DeliveryState delivery =
+                        consumer.newUrgentDelivery(message, nextDelivery++, step.now());
+                consumer.urgent.addLast(delivery);
+                capacity.memory().addUrgent(delivery.heapBytes());
+                groups.wake(consumer);
+                groups.wakeStalled(consumer);
+                reached = true;
+            }
+        }
+        counters.dropped += reached ? 0 : 1;
+    }
+
+    private void add(
             long ref,
             StoredHead head,
             int size,
             long since,
             @Nullable MessageContent content,
-            StoredCopies states,
-            QueueEffects after) {
-        Copy first = new Copy(ref, head, size, since, QueueStore.ALL);
-        first.order = orders++;
-        first.cached = content;
+            StoredCopies stored) {
+        long order = nextOrder++;
         if (head.terms().isDirected()) {
-            directing.accept(first, head.addressees(), states, after);
+            Copy original = new Copy(ref, head, size, since, QueueStore.ALL);
+            original.order = order;
+            original.siblings = new FanOutState(original, head.addressees(), stored);
+            DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
+            if (cause == null) {
+                start(original, content);
+            } else {
+                copies.releaseMessage(original, false);
+                copies.fire(original, Event.FOUND_DEAD, cause);
+            }
             return;
         }
-        List<Integer> alive = new ArrayList<>(1);
-        for (ConsumerGroup group : groups.receivers(head.groups(), states.finished())) {
-            if (!states.dead().containsKey(group.bit)) {
-                alive.add(group.bit);
+        long dead = stored.deadGroups();
+        long alive = groups.receivers(head.groups(), stored.finished()) & ~dead;
+        Copy.Siblings siblings = Long.bitCount(alive | dead) > 1 ? new Copy.Siblings() : null;
+        for (long rest = alive | dead; rest != 0; rest &= rest - 1) {
+            int group = Long.numberOfTrailingZeros(rest);
+            Copy copy = new Copy(ref, head, size, since, group);
+            copy.order = order;
+            copy.siblings = siblings;
+            DeadLetterCause cause = stored.dead().get(group);
+            if (cause == null) {
+                copy.failed = stored.failed().getOrDefault(group, 0).shortValue();
+                start(copy, content);
+            } else {
+                copies.fire(copy, Event.FOUND_DEAD, cause);
             }
         }
-        int copies = alive.size() + states.dead().size();
-        FanOutState share = copies > 1 ? new FanOutState() : null;
-        states.dead()
-                .forEach((bit, burial) -> exits.remember(copy(first, bit, share), burial, after));
-        List<Copy> entered = new ArrayList<>(alive.size());
-        for (int bit : alive) {
-            Copy copy = copy(first, bit, share);
-            copy.failed = (short) (int) states.failed().getOrDefault(bit, 0);
-            ledger.enter(copy);
-            ledger.cache(copy);
-            entered.add(copy);
-        }
-        entered.forEach(copy -> start(copy, after));
-        if (alive.isEmpty()) {
-            ledger.ended(first, states.finished() != 0);
-        }
-        if (copies == 0) {
-            exits.over(first, after);
+        if (alive == 0) {
+            Copy message = new Copy(ref, head, size, since, QueueStore.ALL);
+            copies.releaseMessage(message, stored.finished() != 0);
+            if (dead == 0) {
+                copies.fire(message, Event.DISCARD);
+            }
         }
     }
 
-    private static Copy copy(Copy first, int group, @Nullable FanOutState share) {
-        Copy copy = new Copy(first, group);
-        copy.share = share;
-        return copy;
-    }
-
-    /** Puts a copy where it waits. */
-    void start(Copy copy, QueueEffects after) {
-        if (copy.terms.expiresAt() == DeliveryTerms.NEVER && copy.terms.notBefore() == 0) {
-            place(copy, after);
-            return;
-        }
-        long now = hub.now();
-        if (copy.terms.expiresAt() != DeliveryTerms.NEVER) {
-            expireLater(copy);
-        }
-        long due = at(copy, copy.terms.notBefore());
-        if (copy.terms.notBefore() != 0 && due > now && copy.failed == 0) {
-            agenda.delay(copy, due);
-            alarm.fireBy(due);
+    private void start(Copy copy, @Nullable MessageContent content) {
+        copies.load(copy, content);
+        boolean delayed = copy.terms.notBefore() != 0 && copy.failed == 0;
+        long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
+        if (due > step.now()) {
+            copies.fire(copy, Event.DELAY, due);
         } else {
-            place(copy, after);
+            offer(copy);
         }
     }
 
-    /** Sees to it that a copy expires when its time is up. */
-    void expireLater(Copy copy) {
-        long end = at(copy, copy.terms.expiresAt());
-        agenda.expire(copy, end);
-        alarm.fireBy(end);
-    }
-
-    /**
-     * A time that was said when a message was sent, as a time in queues: what is left of it does
-     * not change when the clock of the machine is set.
-     *
-     * @param millis since 1970
-     */
-    long at(Copy entry, long millis) {
-        long now = hub.now();
-        return Deadlines.after(now, millis - entry.sentAt - entry.age(now, hub.millis()));
-    }
-
-    private void place(Copy copy, QueueEffects after) {
+    private void offer(Copy copy) {
         if (copy.terms.isDirected()) {
-            directing.place(copy, after);
+            fanOut.fanOut(copy);
+        } else {
+            copies.fire(copy, Event.OFFER);
+        }
+    }
+
+    // Consuming
+
+    /** Adds a consumer to its group and wakes it. */
+    public void attach(ConsumerState consumer) {
+        groups.attach(consumer);
+        fanOut.attached(consumer);
+        step.effects().wake(consumer);
+    }
+
+    /** Ends a consumer. For a consumer that has already ended, only takes back its deliveries. */
+    public void detach(ConsumerState consumer, ConsumerEnd end) {
+        if (consumer.gone) {
+            if (!end.settles) {
+                giveBackAll(consumer, any -> true);
+            }
             return;
         }
-        ConsumerGroup group = groups.at(copy.group);
-        group.line.add(copy);
-        wakeOne(group, after);
+        consumer.gone = true;
+        consumer.mayReturn = end.mayReturn;
+        groups.detach(consumer);
+        giveBackAll(consumer, delivery -> !end.settles || delivery.handedAt() < 0);
+        while (pollUrgent(consumer) != null) {
+            counters.dropped++;
+        }
+        fanOut.detached(consumer);
+        if (consumer.group.consumers.isEmpty()) {
+            step.tickBy(groups.nextEnd(groupTimeout));
+        }
+        groups.wakeAll(consumer.group);
     }
 
     /**
-     * Hands a consumer what it may have.
+     * Fills a consumer's batch, within its credit and its fair share of the group's copies.
      *
-     * @return how many deliveries; 0 if it has to wait, and will be woken
+     * @return the number of deliveries; after 0 the consumer waits until it is woken
      */
-    public int take(LocalConsumer consumer, LocalDelivery[] into, QueueEffects after) {
+    public int take(ConsumerState consumer, DeliveryState[] into) {
         int count = 0;
-        long now = hub.now();
-        LocalDelivery urgent;
-        while (count < into.length && (urgent = consumer.pollUrgent()) != null) {
-            counts.delivered(now);
+        DeliveryState urgent;
+        while (count < into.length && (urgent = pollUrgent(consumer)) != null) {
+            counters.delivered(step.now());
             into[count++] = urgent;
         }
         ConsumerGroup group = consumer.group;
-        boolean shares = !paused && !consumer.gone && groups.isActive(consumer);
-        int most = Math.min(into.length, count + consumer.credit());
-        int fair = count + group.line.deliverable() / (2 * Math.max(1, group.consumers.size())) + 1;
-        while (!paused && !consumer.gone && count < most) {
-            Copy entry = consumer.line.take();
-            boolean lone = group.consumers.size() == 1;
-            if (entry == null && shares && (lone || count < fair)) {
-                entry = group.line.take();
+        if (!groups.isPaused() && !consumer.gone) {
+            boolean active = groups.isActive(consumer);
+            int members = group.consumers.size();
+            int max = Math.min(into.length, count + consumer.credit());
+            int fair = members == 1 ? max : count + group.ready.deliverable() / (2 * members) + 1;
+            while (count < max) {
+                Copy copy = consumer.ready.take();
+                if (copy == null && active && count < fair) {
+                    copy = group.ready.take();
+                }
+                if (copy == null) {
+                    break;
+                }
+                if (step.hasExpired(copy)) {
+                    expire(copy, Event.SKIP);
+                } else {
+                    into[count++] = deliver(copy, consumer);
+                }
             }
-            if (entry == null) {
-                break;
-            }
-            if (isOver(entry)) {
-                exits.expire(entry, false, after);
-                continue;
-            }
-            into[count++] = deliver(entry, consumer, now);
         }
         if (count == 0) {
             groups.suspend(consumer);
-        } else if (group.line.deliverable() > 0) {
-            wakeOne(group, after);
+        } else if (group.ready.deliverable() > 0) {
+            groups.wakeOne(group);
         }
         return count;
     }
 
-    private LocalDelivery deliver(Copy entry, LocalConsumer consumer, long now) {
-        entry.state = Copy.Place.IN_FLIGHT;
-        ledger.take(entry);
+    private @Nullable DeliveryState pollUrgent(ConsumerState consumer) {
+        DeliveryState next = consumer.urgent.pollFirst();
+        if (next != null) {
+            capacity.memory().releaseUrgent(next.heapBytes());
+        }
+        return next;
+    }
+
+    private DeliveryState deliver(Copy copy, ConsumerState consumer) {
+        copies.fire(copy, Event.DELIVER);
         consumer.unsettled++;
-        counts.delivered(now);
-        long deadline = Deadlines.after(now, ackTimeout);
-        LocalDelivery delivery = new LocalDelivery(consumer, entry, deliveries++, deadline);
-        timeouts.add(delivery);
-        alarm.fireBy(deadline);
+        counters.delivered(step.now());
+        DeliveryState delivery = consumer.newDelivery(copy, nextDelivery++);
+        delivery.deadline = Deadlines.after(step.now(), ackTimeout);
+        inFlight.add(delivery);
+        step.tickBy(delivery.deadline);
         return delivery;
     }
 
-    /** A number for a delivery that leaves no state. */
-    public long nextDelivery() {
-        return deliveries++;
-    }
+    // Settling. Each command returns false if the delivery is already settled or has no copy.
 
-    /** Settles a delivery; false if that was done before. */
-    public boolean close(LocalDelivery delivery, QueueEffects after) {
-        if (delivery.settled) {
+    /**
+     * Acknowledges a delivery.
+     *
+     * @param nanos the monotonic time in nanoseconds, for the statistics
+     */
+    public boolean acknowledge(DeliveryState delivery, long nanos) {
+        if (!settle(delivery)) {
             return false;
         }
-        delivery.settled = true;
-        timeouts.remove(delivery);
-        LocalConsumer consumer = delivery.consumer;
-        consumer.unsettled--;
-        groups.credited(consumer, paused, after);
+        counters.acknowledged(step.now(), nanos, delivery.handedAt());
+        if (delivery.copy() instanceof Copy.Directed copy) {
+            fanOut.acknowledge(copy);
+        } else {
+            copies.fire(delivery.copy(), Event.ACK);
+        }
         return true;
     }
 
     /**
-     * A delivery was acknowledged and closed.
+     * Fails a delivery. The copy is redelivered unless its attempts are used up or it has expired.
      *
-     * @param now the time of the clock, in nanoseconds
+     * @param pause the milliseconds until the redelivery, or {@link #DEFAULT_PAUSE}
+     * @param deadReason if not null, the copy becomes a dead letter at once, for this reason
      */
-    public void acknowledged(LocalDelivery delivery, long now, QueueEffects after) {
-        Copy entry = delivery.copy();
-        counts.acknowledged(now, delivery.handedAt);
-        if (entry instanceof Copy.Directed copy) {
-            directing.acknowledged(copy, after);
-            return;
+    public boolean fail(
+            DeliveryState delivery, String error, long pause, @Nullable String deadReason) {
+        if (!settle(delivery)) {
+            return false;
         }
-        exits.acknowledged(entry, after);
-    }
-
-    /**
-     * A delivery failed and was closed.
-     *
-     * @param wait how long until the next one, in milliseconds; negative for the queue's backoff
-     * @param last whether it shall be the last
-     * @param reason why the message becomes a dead letter if it was the last
-     */
-    public void failed(
-            LocalDelivery delivery,
-            String error,
-            long wait,
-            boolean last,
-            String reason,
-            QueueEffects after) {
-        Copy entry = delivery.copy();
-        counts.failed++;
-        if (entry.share != null && entry.share.over) {
-            directing.cancel((Copy.Directed) entry, after);
-            return;
+        Copy copy = delivery.copy();
+        counters.failed++;
+        if (copy instanceof Copy.Directed directed && copy.fanOut().hasEnded()) {
+            fanOut.cancel(directed);
+            return true;
         }
-        if (entry.failed < Short.MAX_VALUE) {
-            entry.failed++;
+        if (copy.failed < Short.MAX_VALUE) {
+            copy.failed++;
         }
-        if (last || retries.isExhausted(entry.failed)) {
-            DeadLetterCause burial = new DeadLetterCause(reason, entry.failed, error, hub.millis());
-            after.setback(delivery, Optional.of(error), Optional.of(burial));
-            exits.bury(entry, true, burial, after);
-            return;
+        if (deadReason != null || redelivery.isExhausted(copy.failed)) {
+            String reason = deadReason != null ? deadReason : redelivery.exhausted(error);
+            DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());
+            step.effects().report(delivery, Optional.of(error), Optional.of(cause));
+            if (copy instanceof Copy.Directed directed) {
+                fanOut.giveUp(directed, cause);
+            } else {
+                copies.giveUp(copy, cause);
+            }
+            return true;
         }
-        counts.requeued++;
-        after.failed(entry);
-        after.setback(delivery, Optional.of(error), Optional.empty());
-        long pause = wait >= 0 ? wait : retries.pause(entry.failed);
-        ledger.back(entry);
-        if (isOver(entry)) {
-            exits.expire(entry, false, after);
-        } else if (pause > 0) {
-            long due = Deadlines.after(hub.now(), pause);
-            agenda.delay(entry, due);
-            alarm.fireBy(due);
+        counters.requeued++;
+        step.effects().report(delivery, Optional.of(error), Optional.empty());
+        long wait = pause >= 0 ? pause : redelivery.pause(copy.failed, delivery.number);
+        if (step.hasExpired(copy)) {
+            expire(copy, Event.DISCARD);
+        } else if (wait > 0) {
+            copies.fire(copy, Event.BACK_OFF, Deadlines.after(step.now(), wait));
         } else {
-            putBack(entry, after);
+            requeue(copy, Event.RETRY);
+        }
+        return true;
+    }
+
+    /** Takes a delivery back without counting an attempt. */
+    public boolean giveBack(DeliveryState delivery) {
+        if (!settle(delivery)) {
+            return false;
+        }
+        if (delivery.copy() instanceof Copy.Directed copy && copy.isOrphan()) {
+            fanOut.reassign(copy);
+        } else {
+            counters.requeued++;
+            step.effects().report(delivery, Optional.empty(), Optional.empty());
+            copies.fire(delivery.copy(), Event.RETURN);
+        }
+        return true;
+    }
+
+    /** Sets the acknowledgement timeout of a delivery, counted from now. */
+    public boolean extend(DeliveryState delivery, Duration time) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        inFlight.extend(delivery, Deadlines.after(step.now(), time));
+        step.tickBy(delivery.deadline);
+        return true;
+    }
+
+    private boolean settle(DeliveryState delivery) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        delivery.settled = true;
+        inFlight.remove(delivery);
+        delivery.holder.unsettled--;
+        groups.credited(delivery.holder);
+        return true;
+    }
+
+    private void giveBackAll(ConsumerState consumer, Predicate<DeliveryState> filter) {
+        if (consumer.unsettled > 0) {
+            inFlight.select(d -> d.holder == consumer && filter.test(d)).forEach(this::giveBack);
         }
     }
 
-    /** Takes deliveries of a consumer back that it will not settle. */
-    public void giveBack(
-            LocalConsumer consumer, Predicate<LocalDelivery> which, QueueEffects after) {
-        if (consumer.unsettled == 0) {
-            return;
-        }
-        for (LocalDelivery delivery :
-                timeouts.select(d -> d.consumer == consumer && which.test(d))) {
-            close(delivery, after);
-            returned(delivery, after);
+    private void requeue(Copy copy, Event event) {
+        copies.fire(copy, event);
+        if (copy instanceof Copy.Directed directed && directed.isOrphan()) {
+            fanOut.reassign(directed);
         }
     }
 
-    /** A delivery was closed that nobody has worked on, or whose consumer is gone. */
-    public void returned(LocalDelivery delivery, QueueEffects after) {
-        Copy entry = delivery.copy();
-        if (entry instanceof Copy.Directed copy && copy.isOver()) {
-            addressing.leave(copy, after);
-            return;
-        }
-        counts.requeued++;
-        after.setback(delivery, Optional.empty(), Optional.empty());
-        ledger.back(entry);
-        putBack(entry, after);
-    }
+    // Time
 
-    private void putBack(Copy entry, QueueEffects after) {
-        if (entry instanceof Copy.Directed copy) {
-            directing.putBack(copy, after);
-            return;
-        }
-        ConsumerGroup group = groups.at(entry.group);
-        group.line.putBack(entry);
-        wakeOne(group, after);
-    }
-
-    /** Does what is due. */
-    public void tick(QueueEffects after) {
-        alarm.fired();
-        long now = hub.now();
+    /** Handles everything that is due, and requests the next tick. */
+    public void tick() {
+        step.ticked();
         CopySchedule.Due due;
-        while ((due = agenda.poll(now)) != null) {
-            Copy entry = due.entry;
+        // One at a time, because the end of one copy may end another one that is due.
+        while ((due = copies.schedule.poll(step.now())) != null) {
             if (due.end) {
-                if (entry instanceof Copy.Awaited copy && copy.isWaiting() && !isOver(copy)) {
-                    addressing.giveUp(copy, after);
-                } else if (entry.isWaiting()) {
-                    exits.expire(entry, true, after);
-                }
-            } else if (entry.failed > 0) {
-                putBack(entry, after);
+                waitEnded(due.copy);
+            } else if (due.copy.state == State.BACKOFF) {
+                requeue(due.copy, Event.OFFER);
             } else {
-                entry.order = orders++;
-                place(entry, after);
+                due.copy.order = nextOrder++;
+                offer(due.copy);
             }
         }
-        for (LocalDelivery delivery : timeouts.due(now)) {
-            long handed = delivery.handedAt;
-            long end =
-                    Deadlines.after(
-                            handed < 0 ? now : handed / QueueContext.NANOS_PER_MILLI, ackTimeout);
-            if (!delivery.extended && end > now) {
-                timeouts.extend(delivery, end);
-            } else if (close(delivery, after)) {
-                String error = "not acknowledged within " + settings.ackTimeout();
-                failed(delivery, error, -1, false, retries.exhausted(error), after);
-            }
-        }
-        for (ConsumerGroup group :
-                groups.abandoned(now, Deadlines.millis(hub.settings.groupTime()))) {
-            if (timeouts.select(d -> d.copy().group == group.bit).isEmpty()) {
-                exits.giveUp(group, after);
-            } else {
-                // A consumer that was closed still works on something of it.
-                group.emptySince = now;
-            }
-        }
-        alarm.fireBy(Math.min(agenda.next(), timeouts.next()));
-        alarm.fireBy(groups.nextEnd(Deadlines.millis(hub.settings.groupTime())));
+        inFlight.due(step.now()).forEach(this::timeOut);
+        groups.abandoned(step.now(), groupTimeout).forEach(this::removeGroup);
+        step.tickBy(Math.min(copies.schedule.next(), inFlight.next()));
+        step.tickBy(groups.nextEnd(groupTimeout));
     }
 
-    void wakeOne(ConsumerGroup group, QueueEffects after) {
-        if (!paused) {
-            LocalConsumer idle = group.nextIdle();
-            if (idle != null) {
-                after.wake(idle);
-            }
+    private void waitEnded(Copy copy) {
+        if (copy instanceof Copy.Awaited awaited && !step.hasExpired(copy)) {
+            counters.expired++;
+            fanOut.cancel(awaited);
+        } else if (copy.isWaiting()) {
+            expire(copy, Event.DISCARD);
         }
     }
 
-    /** Wakes as many consumers of a group as have something to do for it. */
-    public void wakeAll(ConsumerGroup group, QueueEffects after) {
-        for (int i = group.line.deliverable(); i > 0 && !group.idle.isEmpty(); i--) {
-            wakeOne(group, after);
+    /* The timeout counts from the hand-over to the listener, which may be later than the take. */
+    private void timeOut(DeliveryState delivery) {
+        long handed = delivery.handedAt();
+        long start = handed < 0 ? step.now() : handed / QueueStep.NANOS_PER_MILLI;
+        long end = Deadlines.after(start, ackTimeout);
+        if (!delivery.extended && end > step.now()) {
+            inFlight.extend(delivery, end);
+        } else {
+            fail(delivery, "not acknowledged within " + settings.ackTimeout(), DEFAULT_PAUSE, null);
         }
     }
 
-    /** Wakes as many consumers as have something to do. */
-    public void wakeAll(QueueEffects after) {
-        for (ConsumerGroup group : groups.all()) {
-            wakeAll(group, after);
-            for (LocalConsumer consumer : group.consumers) {
-                if (consumer.line.deliverable() > 0) {
-                    groups.wake(consumer, after);
-                }
-            }
+    private void removeGroup(ConsumerGroup group) {
+        if (!inFlight.select(d -> d.copy().group == group.bit).isEmpty()) {
+            // A closed consumer is still working on one of the group's copies.
+            group.emptySince = step.now();
+            return;
+        }
+        List<Copy> waiting = group.ready.all();
+        copies.schedule.allDelayed().stream()
+                .filter(copy -> copy.group == group.bit)
+                .forEach(waiting::add);
+        String reason = "nobody consumed for group '" + group.name + "' for " + groupTime;
+        for (Copy copy : waiting) {
+            copies.giveUp(copy, new DeadLetterCause(reason, copy.failed, "", step.millis()));
+        }
+        groups.remove(group);
+        step.effects().saveQueue();
+    }
+
+    private void expire(Copy copy, Event event) {
+        counters.expired++;
+        discard(copy, event);
+    }
+
+    private void discard(Copy copy, Event event) {
+        if (copy instanceof Copy.Personal personal) {
+            fanOut.discard(personal, event);
+        } else {
+            copies.fire(copy, event);
         }
     }
 
-    boolean isOver(Copy entry) {
-        return entry.terms.expiresAt() != DeliveryTerms.NEVER
-                && at(entry, entry.terms.expiresAt()) <= hub.now();
+    // Administration
+
+    /** Discards all waiting copies and returns the number of their messages. */
+    public long purge() {
+        long before = copies.depth();
+        waiting().forEach(copy -> discard(copy, Event.DISCARD));
+        return before - copies.depth();
+    }
+
+    /** Ends a dead letter that the caller has removed from {@link #deadLetters}. */
+    public void discardDead(Copy copy) {
+        copies.fire(copy, Event.DISCARD);
+    }
+
+    /** Marks the queue as deleted and returns the store references of its messages. */
+    public long[] delete() {
+        deleted = true;
+        capacity.close();
+        List<Copy> all = waiting();
+        copies.dead.select(any -> true, Integer.MAX_VALUE).forEach(dead -> all.add(dead.copy()));
+        return all.stream().mapToLong(Copy::ref).distinct().toArray();
+    }
+
+    private List<Copy> waiting() {
+        List<Copy> all = new ArrayList<>();
+        groups.forEachReady(ready -> all.addAll(ready.all()));
+        all.addAll(copies.unclaimed);
+        all.addAll(copies.away.all());
+        all.addAll(copies.schedule.allDelayed());
+        return all;
+    }
+
+    /** Selects the waiting messages that follow a position. */
+    public BrowseSelection browse(int limit, BrowsePosition after) {
+        BrowseSelection next =
+                new BrowseSelection(limit, after, settings.type() == QueueType.PRIORITY);
+        if (!after.delayed()) {
+            groups.forEachReady(ready -> ready.after(after, next::offer, next::offer));
+            copies.unclaimed.forEach(next::offer);
+            copies.away.all().forEach(next::offer);
+        }
+        if (next.isComplete()) {
+            copies.schedule.forEachDelay(
+                    due -> next.offer(new BrowsePosition(true, due.at, due.number), due.copy));
+        }
+        return next;
+    }
+
+    public QueueStats stats() {
+        long[] oldest = {0};
+        Consumer<Copy> measure =
+                copy -> oldest[0] = Math.max(oldest[0], copy.age(step.now(), step.millis()));
+        // Ready copies are in the order of sending, apart from delayed ones, so the first one will
+        // do.
+        groups.forEachReady(
+                ready ->
+                        ready.forEach(
+                                copy -> {
+                                    measure.accept(copy);
+                                    return false;
+                                }));
+        copies.schedule.forEachDelayed(measure);
+        copies.unclaimed.forEach(measure);
+        copies.away.all().forEach(measure);
+        return counters.stats(step.now(), copies.depth(), inFlight.size(), oldest[0]);
     }
 }

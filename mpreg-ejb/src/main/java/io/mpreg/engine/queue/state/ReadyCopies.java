@@ -1,8 +1,9 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -13,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * Copies that wait for the consumers of a group, or for one consumer. Of each ordering key only the
  * first can be delivered; the others wait until it is done. Guarded by the queue's lock.
  */
-public final class ReadyCopies {
+final class ReadyCopies {
 
     private final DeliveryOrder ready;
-    private final Map<String, KeyQueue> lanes = new HashMap<>(0);
+    private final Map<String, KeyQueue> byKey = new LinkedHashMap<>(0);
 
     /** How many in {@link #ready} still wait; the others are left there until they come up. */
     private int deliverable;
 
     private int behind;
 
-    public ReadyCopies(boolean byPriority) {
+    ReadyCopies(boolean byPriority) {
         ready = DeliveryOrder.of(byPriority);
     }
 
@@ -38,37 +39,35 @@ public final class ReadyCopies {
     }
 
     /** Takes in a copy that was not here before. */
-    void add(Copy entry) {
-        entry.state = Copy.Place.WAITING;
-        if (entry.terms.orderingKey().isPresent()) {
-            String key = entry.terms.orderingKey().get();
-            KeyQueue lane = lanes.get(key);
-            if (lane != null) {
-                lane.waiting.addLast(entry);
+    void add(Copy copy) {
+        if (copy.terms.orderingKey().isPresent()) {
+            String key = copy.terms.orderingKey().get();
+            KeyQueue sameKey = byKey.get(key);
+            if (sameKey != null) {
+                sameKey.waiting.addLast(copy);
                 behind++;
                 return;
             }
-            lanes.put(key, new KeyQueue(entry));
+            byKey.put(key, new KeyQueue(copy));
         }
-        insert(entry);
+        insert(copy);
     }
 
     /** Takes back a copy that was taken, or was put off after that. */
-    void putBack(Copy entry) {
-        entry.state = Copy.Place.WAITING;
-        insert(entry);
+    void putBack(Copy copy) {
+        insert(copy);
     }
 
     /** The next copy to be delivered, which leaves the line but keeps its ordering key. */
     @Nullable Copy take() {
         while (deliverable > 0) {
-            Copy entry = ready.poll();
-            if (entry == null) {
-                throw new IllegalStateException("the line lost " + deliverable + " entries");
+            Copy copy = ready.poll();
+            if (copy == null) {
+                throw new IllegalStateException(deliverable + " deliverable copies are missing");
             }
-            if (entry.state == Copy.Place.WAITING) {
+            if (copy.state == Copy.State.READY) {
                 deliverable--;
-                return entry;
+                return copy;
             }
         }
         return null;
@@ -79,37 +78,37 @@ public final class ReadyCopies {
      *
      * @param waited whether it waited here
      */
-    void leave(Copy entry, boolean waited) {
-        if (entry.terms.orderingKey().isEmpty()) {
+    void leave(Copy copy, boolean waited) {
+        if (copy.terms.orderingKey().isEmpty()) {
             deliverable -= waited ? 1 : 0;
             return;
         }
-        String key = entry.terms.orderingKey().get();
-        KeyQueue lane = lanes.get(key);
-        if (lane == null || lane.current != entry) {
+        String key = copy.terms.orderingKey().get();
+        KeyQueue sameKey = byKey.get(key);
+        if (sameKey == null || sameKey.current != copy) {
             behind -= waited ? 1 : 0;
             return;
         }
         deliverable -= waited ? 1 : 0;
         Copy next;
-        while ((next = lane.waiting.pollFirst()) != null) {
-            if (next.state == Copy.Place.WAITING) {
+        while ((next = sameKey.waiting.pollFirst()) != null) {
+            if (next.state == Copy.State.READY) {
                 behind--;
-                lane.current = next;
+                sameKey.current = next;
                 insert(next);
                 return;
             }
         }
-        lanes.remove(key);
+        byKey.remove(key);
     }
 
     /** Shows all that wait, the ones that can be delivered first, until the sink has enough. */
-    public void forEach(Predicate<Copy> sink) {
-        Predicate<Copy> waiting = e -> e.state != Copy.Place.WAITING || sink.test(e);
+    void forEach(Predicate<Copy> sink) {
+        Predicate<Copy> waiting = e -> e.state != Copy.State.READY || sink.test(e);
         if (ready.forEach(waiting)) {
-            for (KeyQueue lane : lanes.values()) {
-                for (Copy entry : lane.waiting) {
-                    if (!waiting.test(entry)) {
+            for (KeyQueue sameKey : byKey.values()) {
+                for (Copy copy : sameKey.waiting) {
+                    if (!waiting.test(copy)) {
                         return;
                     }
                 }
@@ -123,33 +122,33 @@ public final class ReadyCopies {
      * @param sink gets those that can be delivered, in their order, until it has enough
      * @param behind gets those behind another of their ordering key, in no order
      */
-    public void after(BrowsePosition place, Predicate<Copy> sink, Consumer<Copy> behind) {
-        ready.after(place, e -> e.state != Copy.Place.WAITING || sink.test(e));
-        for (KeyQueue lane : lanes.values()) {
-            for (Copy entry : lane.waiting) {
-                if (entry.state == Copy.Place.WAITING) {
-                    behind.accept(entry);
+    void after(BrowsePosition place, Predicate<Copy> sink, Consumer<Copy> behind) {
+        ready.after(place, e -> e.state != Copy.State.READY || sink.test(e));
+        for (KeyQueue sameKey : byKey.values()) {
+            for (Copy copy : sameKey.waiting) {
+                if (copy.state == Copy.State.READY) {
+                    behind.accept(copy);
                 }
             }
         }
     }
 
     /** All that wait, the ones that can be delivered first. */
-    public List<Copy> all() {
+    List<Copy> all() {
         List<Copy> all = new ArrayList<>(size());
         forEach(all::add);
         return all;
     }
 
-    private void insert(Copy entry) {
-        ready.insert(entry);
+    private void insert(Copy copy) {
+        ready.insert(copy);
         deliverable++;
     }
 
     /** The copies of one ordering key. */
     private static final class KeyQueue {
         private Copy current;
-        private final ArrayDeque<Copy> waiting = new ArrayDeque<>(4);
+        private final ArrayDeque<Copy> waiting = new ArrayDeque<>(1);
 
         KeyQueue(Copy first) {
             current = first;

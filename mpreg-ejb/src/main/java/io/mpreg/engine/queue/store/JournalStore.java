@@ -259,8 +259,8 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public void deadLetter(
-            long ref, int group, DeadLetterCause burial, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.dead(group, burial), level, progress);
+            long ref, int group, DeadLetterCause cause, Durability level, Progress progress) {
+        work().states.change(ref, states -> states.dead(group, cause), level, progress);
     }
 
     @Override

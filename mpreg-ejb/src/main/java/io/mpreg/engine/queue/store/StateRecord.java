@@ -34,12 +34,12 @@ final class StateRecord {
         out.number(states.dead().size());
         states.dead()
                 .forEach(
-                        (group, burial) ->
+                        (group, cause) ->
                                 out.number(group)
-                                        .text(burial.reason())
-                                        .number(burial.attempts())
-                                        .text(burial.lastError())
-                                        .bits64(burial.diedAt()));
+                                        .text(cause.reason())
+                                        .number(cause.attempts())
+                                        .text(cause.lastError())
+                                        .bits64(cause.diedAt()));
         receivers(out, states.acknowledged());
         if (version == VERSION) {
             receivers(out, states.left());

@@ -2,9 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.queue.QueueInspector;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,64 +21,69 @@ public final class QueueValidator {
     private QueueValidator() {}
 
     public static void check(LiveQueue queue) {
-        queue.with(
-                (stock, after) -> {
-                    new QueueValidator().check(queue, stock);
-                    return true;
-                });
+        queue.run(state -> check(queue.name(), state, queue.load()));
     }
 
-    private void check(LiveQueue queue, QueueState stock) {
-        String name = queue.name();
+    static void check(String name, QueueState state, long load) {
+        new QueueValidator().validate(name, state, load);
+    }
+
+    private void validate(String name, QueueState state, long load) {
         List<ReadyCopies> lines = new ArrayList<>();
-        QueueInspector.eachLine(stock, lines::add);
-        for (ReadyCopies line : lines) {
-            List<Copy> all = line.all();
-            assertThat(all).as("size of a line of %s", name).hasSize(line.size());
-            all.forEach(entry -> place(entry, "line"));
+        state.groups.forEachReady(lines::add);
+        for (ReadyCopies ready : lines) {
+            List<Copy> all = ready.all();
+            assertThat(all).as("size of a line of %s", name).hasSize(ready.size());
+            all.forEach(copy -> place(copy, "line"));
         }
-        stock.agenda.allDelayed().forEach(entry -> place(entry, "agenda"));
-        assertThat(stock.agenda.allDelayed()).hasSize(stock.agenda.delayed());
-        stock.homeless.forEach(entry -> place(entry, "homeless"));
-        absent(stock);
+        state.copies.schedule.allDelayed().forEach(copy -> place(copy, "schedule"));
+        assertThat(state.copies.schedule.allDelayed()).hasSize(state.copies.schedule.delayed());
+        state.copies.unclaimed.forEach(copy -> place(copy, "set of unclaimed originals"));
+        absent(state);
         waiting.addAll(held);
         int[] inFlight = {0};
-        stock.timeouts.forEach(
+        state.inFlight.forEach(
                 delivery -> {
                     inFlight[0]++;
                     assertThat(delivery.settled).isFalse();
-                    Copy entry = delivery.copy();
-                    assertThat(entry.state).isEqualTo(Copy.Place.IN_FLIGHT);
-                    assertThat(places.put(entry, "in flight")).isNull();
-                    if (entry.share == null || !entry.share.over) {
-                        held.add(entry.ref);
+                    Copy copy = delivery.copy();
+                    assertThat(copy.state).isEqualTo(Copy.State.DELIVERED);
+                    assertThat(places.put(copy, "in flight")).isNull();
+                    if (!copy.terms.isDirected() || !copy.fanOut().hasEnded()) {
+                        held.add(copy.ref);
                     }
                 });
-        assertThat(stock.timeouts.size()).as("in flight of %s", name).isEqualTo(inFlight[0]);
-        assertThat(stock.ledger.waiting).as("waiting in %s", name).isEqualTo(waiting.size());
-        assertThat(stock.ledger.messages.taken()).as("held by %s", name).isEqualTo(held.size());
-        stock.dead
+        assertThat(state.inFlight.size()).as("in flight of %s", name).isEqualTo(inFlight[0]);
+        assertThat(state.copies.depth()).as("waiting in %s", name).isEqualTo(waiting.size());
+        assertThat(load).as("held by %s", name).isEqualTo(held.size());
+        state.copies
+                .dead
                 .select(dead -> true, Integer.MAX_VALUE)
                 .forEach(
                         dead -> {
-                            assertThat(dead.copy().state).isEqualTo(Copy.Place.DEAD);
+                            assertThat(dead.copy().state).isEqualTo(Copy.State.DEAD);
                             assertThat(places.put(dead.copy(), "dead")).isNull();
                         });
-        for (ConsumerGroup group : stock.groups.all()) {
-            for (LocalConsumer consumer : group.consumers) {
+        for (ConsumerGroup group : state.groups.all()) {
+            for (ConsumerState consumer : group.consumers) {
                 int[] unsettled = {0};
-                stock.timeouts.forEach(d -> unsettled[0] += d.consumer == consumer ? 1 : 0);
+                state.inFlight.forEach(d -> unsettled[0] += d.holder == consumer ? 1 : 0);
                 assertThat(consumer.unsettled).isEqualTo(unsettled[0]);
+                if (consumer.activity == ConsumerState.Activity.IDLE && !state.groups.isPaused()) {
+                    assertThat(consumer.ready.deliverable())
+                            .as("own copies of an idle consumer")
+                            .isZero();
+                }
                 boolean idle = group.idle.contains(consumer);
                 if (idle) {
-                    assertThat(consumer.activity).isEqualTo(LocalConsumer.Activity.IDLE);
+                    assertThat(consumer.activity).isEqualTo(ConsumerState.Activity.IDLE);
                 }
             }
             boolean atWork =
                     group.consumers.stream()
-                            .anyMatch(c -> c.activity == LocalConsumer.Activity.BUSY);
-            if (!stock.paused && !group.idle.isEmpty() && !atWork) {
-                assertThat(group.line.deliverable())
+                            .anyMatch(c -> c.activity == ConsumerState.Activity.BUSY);
+            if (!state.groups.isPaused() && !group.idle.isEmpty() && !atWork) {
+                assertThat(group.ready.deliverable())
                         .as("deliverable in %s while all are idle", name)
                         .isZero();
             }
@@ -88,15 +91,15 @@ public final class QueueValidator {
     }
 
     /* Nobody who is there is waited for, and everyone who is expected has one copy. */
-    private void absent(QueueState stock) {
+    private void absent(QueueState state) {
         Set<ConsumerName> there = new HashSet<>();
         Map<FanOutState, List<ConsumerName>> copies = new IdentityHashMap<>();
-        for (ConsumerGroup group : stock.groups.all()) {
-            for (LocalConsumer consumer : group.consumers) {
-                there.add(consumer.receiver());
+        for (ConsumerGroup group : state.groups.all()) {
+            for (ConsumerState consumer : group.consumers) {
+                there.add(consumer.name);
                 for (Copy.Directed copy : consumer.copies) {
                     List<ConsumerName> known =
-                            copies.computeIfAbsent(FanOutRules.share(copy), s -> new ArrayList<>());
+                            copies.computeIfAbsent(copy.fanOut(), s -> new ArrayList<>());
                     if (copy.addressee != null) {
                         known.add(copy.addressee.name());
                     }
@@ -104,36 +107,36 @@ public final class QueueValidator {
             }
         }
         // A consumer that was closed has what it got until that is settled.
-        stock.timeouts.forEach(
+        state.inFlight.forEach(
                 delivery -> {
                     if (delivery.copy() instanceof Copy.Directed copy
                             && copy.target.gone
                             && copy.addressee != null) {
-                        copies.computeIfAbsent(FanOutRules.share(copy), s -> new ArrayList<>())
+                        copies.computeIfAbsent(copy.fanOut(), s -> new ArrayList<>())
                                 .add(copy.addressee.name());
                     }
                 });
-        for (Copy entry : stock.absent.all()) {
-            Copy.Awaited copy = (Copy.Awaited) entry;
+        for (Copy away : state.copies.away.all()) {
+            Copy.Awaited copy = (Copy.Awaited) away;
             place(copy, "absence");
-            assertThat(copy.state).isEqualTo(Copy.Place.AWAY);
+            assertThat(copy.state).isEqualTo(Copy.State.AWAY);
             assertThat(there).as("who is there").doesNotContain(copy.addressee.name());
-            FanOutState share = FanOutRules.share(copy);
+            FanOutState share = copy.fanOut();
             assertThat(share.awaited).contains(copy);
             copies.computeIfAbsent(share, s -> new ArrayList<>()).add(copy.addressee.name());
         }
         copies.forEach(
                 (share, who) -> {
-                    if (!share.over) {
+                    if (!share.hasEnded()) {
                         assertThat(who)
                                 .containsExactlyInAnyOrderElementsOf(share.expected.keySet());
                     }
                 });
     }
 
-    private void place(Copy entry, String where) {
-        assertThat(entry.isWaiting()).as("%s is in a %s", entry.state, where).isTrue();
-        assertThat(places.put(entry, where)).as("also in a %s", where).isNull();
-        held.add(entry.ref);
+    private void place(Copy copy, String where) {
+        assertThat(copy.isWaiting()).as("%s is in a %s", copy.state, where).isTrue();
+        assertThat(places.put(copy, where)).as("also in a %s", where).isNull();
+        held.add(copy.ref);
     }
 }

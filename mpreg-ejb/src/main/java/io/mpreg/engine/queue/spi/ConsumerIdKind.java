@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.state;
+package io.mpreg.engine.queue.spi;
 
 import java.util.regex.Pattern;
 

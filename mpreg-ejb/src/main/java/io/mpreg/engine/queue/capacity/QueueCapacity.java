@@ -1,0 +1,85 @@
+package io.mpreg.engine.queue.capacity;
+
+/**
+ * The capacity that one queue uses: messages, bytes and cached content. A message counts from the
+ * start of its send until none of its copies waits or is in flight.
+ *
+ * <p><b>Threads.</b> Senders take capacity without a lock. The queue's lock guards the cache
+ * methods and {@link #close}.
+ */
+public final class QueueCapacity {
+
+    /** One queue may use a quarter of the content cache. */
+    private static final int CACHE_PART = 4;
+
+    /** The approximate heap size of a waiting message without its content. */
+    private static final int MESSAGE_BYTES = 160;
+
+    private static final int LOT = 256;
+
+    private final QueueMemory memory;
+    private final BoundedCounter messages;
+    private final BoundedCounter bytes;
+    private final LotReservation heap;
+    private long cached;
+
+    public QueueCapacity(QueueMemory memory, int maxDepth, long maxBytes) {
+        this.memory = memory;
+        this.messages = new BoundedCounter(maxDepth);
+        this.bytes = new BoundedCounter(maxBytes);
+        this.heap = new LotReservation(memory.account(), LOT, (long) LOT * MESSAGE_BYTES);
+    }
+
+    public QueueMemory memory() {
+        return memory;
+    }
+
+    public BoundedCounter messages() {
+        return messages;
+    }
+
+    public BoundedCounter bytes() {
+        return bytes;
+    }
+
+    /** Returns whether the memory budget covers all counted messages. */
+    public boolean hasMemory() {
+        return heap.tryCover(messages.taken());
+    }
+
+    /** Counts a recovered message, even beyond the limits. */
+    public void force(int size) {
+        messages.force(1);
+        bytes.force(size);
+        heap.adjustTo(messages.taken());
+    }
+
+    /** Releases the capacity of one message. */
+    public void release(int size) {
+        messages.release(1);
+        bytes.release(size);
+        heap.adjustTo(messages.taken());
+    }
+
+    /** Reserves cache space for the content of a copy; returns false if there is none. */
+    public boolean tryCache(int size) {
+        if (cached + size > memory.cacheLimit() / CACHE_PART || !memory.tryCache(size)) {
+            return false;
+        }
+        cached += size;
+        return true;
+    }
+
+    /** Releases the cache space of a copy. */
+    public void uncache(int size) {
+        cached -= size;
+        memory.uncache(size);
+    }
+
+    /** Releases the memory of a deleted queue. */
+    public void close() {
+        heap.adjustTo(0);
+        memory.uncache(cached);
+        cached = 0;
+    }
+}

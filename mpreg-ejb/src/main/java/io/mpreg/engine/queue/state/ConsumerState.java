@@ -1,0 +1,105 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.engine.queue.spi.ConsumerIdKind;
+import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * The queue's view of a consumer: its credit, its activity and its own copies. A subclass connects
+ * it to a listener. Guarded by the queue's lock, except for the volatile fields.
+ */
+public abstract class ConsumerState {
+
+    /** The scheduling states of a consumer. */
+    enum Activity {
+        /** Has a thread or will get one. */
+        BUSY,
+        /** Waits for a message. */
+        IDLE,
+        /** Waits for credit. */
+        STALLED,
+        /** Waits until its executor accepts tasks again. */
+        REFUSED
+    }
+
+    private static final int MAX_CREDIT = 1 << 20;
+
+    final ConsumerGroup group;
+    final ConsumerName name;
+    final ConsumerIdKind idKind;
+    final boolean exclusive;
+
+    /** The consumer's copies of BROADCAST and QUORUM messages. */
+    final Set<Copy.Directed> copies = new LinkedHashSet<>(0);
+
+    /** The subset of {@link #copies} that is ready. */
+    final ReadyCopies ready;
+
+    /** FIRE_AND_FORGET deliveries that wait for the listener. */
+    final ArrayDeque<DeliveryState> urgent = new ArrayDeque<>(0);
+
+    Activity activity = Activity.BUSY;
+    int unsettled;
+    volatile boolean gone;
+
+    /** True if messages addressed to the consumer wait for it after it is gone. */
+    boolean mayReturn;
+
+    private int limit;
+    private volatile long availableSince;
+
+    protected ConsumerState(
+            ConsumerGroup group,
+            ConsumerName name,
+            ConsumerIdKind idKind,
+            boolean exclusive,
+            int prefetch) {
+        this.group = group;
+        this.name = name;
+        this.idKind = idKind;
+        this.exclusive = exclusive;
+        this.limit = prefetch;
+        this.ready = new ReadyCopies(group.byPriority);
+    }
+
+    /** Creates a delivery of a copy. Called under the lock, so it must do nothing else. */
+    protected abstract DeliveryState newDelivery(Copy copy, long number);
+
+    /** Creates a delivery of a FIRE_AND_FORGET message, under the same rule. */
+    protected abstract DeliveryState newUrgentDelivery(
+            StoredMessage message, long number, long now);
+
+    /** Arranges for {@link QueueState#take} to be called soon. Called after the lock. */
+    protected abstract void wake();
+
+    public final boolean isGone() {
+        return gone;
+    }
+
+    /**
+     * Returns the monotonic time since which the consumer could take a message; for metrics only.
+     */
+    protected final long availableSince() {
+        return availableSince;
+    }
+
+    protected final void markAvailable(long now) {
+        availableSince = now;
+    }
+
+    /** Returns the number of further deliveries that the consumer may have. */
+    final int credit() {
+        return limit - unsettled;
+    }
+
+    final void addCredit(int more) {
+        limit = (int) Math.min(MAX_CREDIT, (long) limit + more);
+    }
+
+    final boolean acceptsUrgent() {
+        return urgent.size() < limit;
+    }
+}

@@ -1,0 +1,72 @@
+package io.mpreg.engine.queue.state;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue's view of a delivery. A subclass adds the content for the listener. Guarded by the
+ * queue's lock, except for the volatile fields.
+ */
+public abstract class DeliveryState {
+
+    final ConsumerState holder;
+    final long number;
+    private final @Nullable Copy copy;
+
+    volatile boolean settled;
+
+    // The position in AckTimeouts.
+    long deadline;
+    boolean extended;
+    @Nullable DeliveryState before;
+    @Nullable DeliveryState after;
+
+    private volatile long handedAt = -1;
+
+    /**
+     * Creates a delivery. The copy is null for a FIRE_AND_FORGET message, which is never settled.
+     */
+    protected DeliveryState(ConsumerState holder, @Nullable Copy copy, long number) {
+        this.holder = holder;
+        this.copy = copy;
+        this.number = number;
+    }
+
+    /** Returns the approximate heap size of a FIRE_AND_FORGET delivery. */
+    protected abstract int heapBytes();
+
+    protected final ConsumerState holder() {
+        return holder;
+    }
+
+    protected final long number() {
+        return number;
+    }
+
+    public final boolean hasCopy() {
+        return copy != null;
+    }
+
+    public final Copy copy() {
+        return Objects.requireNonNull(copy, "a FIRE_AND_FORGET delivery has no copy");
+    }
+
+    public final boolean isSettled() {
+        return settled;
+    }
+
+    /**
+     * Returns the monotonic nanoseconds at which the listener got the delivery; negative until
+     * then.
+     */
+    public final long handedAt() {
+        return handedAt;
+    }
+
+    /**
+     * Records the hand-over to the listener. This is the only input that comes without the lock.
+     */
+    public final void handed(long nanos) {
+        handedAt = nanos;
+    }
+}

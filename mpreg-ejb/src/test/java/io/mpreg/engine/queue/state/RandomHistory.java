@@ -1,0 +1,269 @@
+package io.mpreg.engine.queue.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.capacity.QueueMemory;
+import io.mpreg.engine.queue.spi.ConsumerIdKind;
+import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.time.Deadlines;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/**
+ * Runs random commands on a bare state machine, validates it after each one and records its
+ * outputs.
+ */
+final class RandomHistory {
+
+    private static final long EPOCH = 1_700_000_000_000L;
+    private static final List<Guarantee> GUARANTEES =
+            List.of(
+                    Guarantee.AT_LEAST_ONCE,
+                    Guarantee.EXACTLY_ONCE,
+                    Guarantee.BROADCAST,
+                    Guarantee.QUORUM);
+
+    final QueueState state;
+    private final Random random;
+    private final String salt;
+    private final QueueCapacity capacity;
+    private final List<String> outputs = new ArrayList<>();
+    private final List<Member> members = new ArrayList<>();
+    private final List<Member> awake = new ArrayList<>();
+    private final List<DeliveryState> open = new ArrayList<>();
+    private final QueueStore store =
+            (QueueStore)
+                    Proxy.newProxyInstance(
+                            getClass().getClassLoader(),
+                            new Class<?>[] {QueueStore.class},
+                            (proxy, method, arguments) -> {
+                                outputs.add(method.getName() + Arrays.toString(arguments));
+                                return null;
+                            });
+    private long now;
+    private long nextTick = Deadlines.NEVER;
+    private long refs;
+
+    RandomHistory(long history, long seed, String salt) {
+        this.random = new Random(history);
+        this.salt = salt;
+        QueueSettings settings =
+                new QueueSettings(
+                        random.nextInt(3) == 0 ? QueueType.PRIORITY : QueueType.FIFO,
+                        1000,
+                        random.nextInt(3),
+                        Duration.ofSeconds(5),
+                        Optional.empty(),
+                        Duration.ofSeconds(1),
+                        Dedupe.OFF,
+                        Duration.ofMinutes(1),
+                        random.nextInt(4) > 0,
+                        Durability.DISK,
+                        random.nextInt(4) == 0);
+        StoredQueue queue =
+                new StoredQueue(
+                        1,
+                        "q",
+                        settings,
+                        false,
+                        List.of(new StoredQueue.StoredGroup(0, Optional.empty())),
+                        List.of());
+        capacity =
+                new QueueCapacity(
+                        new QueueMemory(MemoryBudget.unlimited().account("queues"), 4096),
+                        1000,
+                        1 << 20);
+        state =
+                new QueueState(
+                        queue,
+                        QueueEngineSettings.defaults().limits(1, 1 << 20, 5),
+                        capacity,
+                        0,
+                        seed);
+    }
+
+    List<String> run() {
+        for (int i = 0; i < 300; i++) {
+            now += random.nextInt(80) == 0 ? Duration.ofHours(25).toMillis() : random.nextInt(100);
+            if (nextTick <= now) {
+                nextTick = Deadlines.NEVER;
+                step(state::tick);
+            }
+            step(this::command);
+        }
+        outputs.add(state.stats().toString());
+        return outputs.stream().map(line -> line.replace(salt, "")).toList();
+    }
+
+    private void step(Runnable command) {
+        state.begin(now, EPOCH + now);
+        command.run();
+        QueueEffects effects = state.end();
+        effects.writeTo(store, Durability.DISK, QueueStore.Progress.IGNORED);
+        effects.failures()
+                .forEach(
+                        failure ->
+                                outputs.add(failure.delivery().copy().ref + " " + failure.error()));
+        effects.wakeAll();
+        nextTick = Math.min(nextTick, effects.nextTick());
+        outputs.add("tick by " + nextTick + ", save " + effects.savesQueue());
+        QueueValidator.check("q", state, capacity.messages().taken());
+        assertThat(nextTick)
+                .isLessThanOrEqualTo(Math.min(state.inFlight.next(), state.copies.schedule.next()));
+    }
+
+    private void command() {
+        switch (random.nextInt(16)) {
+            case 0, 1, 2 -> send();
+            case 3 -> attach();
+            case 4 ->
+                    removeAny(members)
+                            .ifPresent(
+                                    member ->
+                                            state.detach(
+                                                    member,
+                                                    random.nextBoolean()
+                                                            ? ConsumerEnd.CLOSED
+                                                            : ConsumerEnd.LOST));
+            case 5, 6 ->
+                    removeAny(open)
+                            .ifPresent(delivery -> state.acknowledge(delivery, now * 1_000_000));
+            case 7, 8 ->
+                    removeAny(open)
+                            .ifPresent(
+                                    delivery ->
+                                            state.fail(
+                                                    delivery,
+                                                    "no",
+                                                    random.nextBoolean()
+                                                            ? 0
+                                                            : QueueState.DEFAULT_PAUSE,
+                                                    null));
+            case 9 -> removeAny(open).ifPresent(state::giveBack);
+            case 10 -> {
+                if (random.nextInt(8) == 0) {
+                    outputs.add("purged " + state.purge());
+                } else {
+                    state.groups().pause(random.nextInt(5) == 0);
+                }
+            }
+            default -> removeAny(awake).ifPresent(this::take);
+        }
+    }
+
+    private <T> Optional<T> removeAny(List<T> from) {
+        return from.isEmpty()
+                ? Optional.empty()
+                : Optional.of(from.remove(random.nextInt(from.size())));
+    }
+
+    private void send() {
+        long millis = EPOCH + now;
+        DeliveryTerms terms =
+                new DeliveryTerms(
+                        GUARANTEES.get(random.nextInt(4)),
+                        random.nextInt(3),
+                        random.nextInt(4) == 0 ? millis + 500 : 0,
+                        random.nextInt(3) == 0
+                                ? millis + random.nextInt(2000)
+                                : DeliveryTerms.NEVER,
+                        random.nextBoolean()
+                                ? Optional.of(random.nextInt(3) + salt)
+                                : Optional.empty(),
+                        Optional.empty(),
+                        2);
+        PendingAddressees addressees = terms.isDirected() ? state.address() : null;
+        refs++;
+        StoredHead head =
+                new StoredHead(
+                        1,
+                        new Ulid(1, refs),
+                        millis,
+                        terms,
+                        state.groups().mask(),
+                        addressees == null ? List.of() : addressees.all());
+        capacity.force(100);
+        state.accept(
+                refs,
+                new StoredMessage(
+                        head,
+                        new MessageContent(Optional.empty(), Headers.NONE, Payload.json("1"))),
+                100,
+                now,
+                addressees);
+    }
+
+    private void attach() {
+        Member member =
+                new Member(new ConsumerName(random.nextInt(3) + salt, random.nextInt(3) + salt));
+        members.add(member);
+        state.attach(member);
+    }
+
+    private void take(Member member) {
+        DeliveryState[] batch = new DeliveryState[3];
+        int count = state.take(member, batch);
+        for (int i = 0; i < count; i++) {
+            batch[i].handed(now * 1_000_000);
+            open.add(batch[i]);
+            outputs.add(member.name + " takes " + batch[i].copy().ref);
+        }
+        if (count > 0) {
+            awake.add(member);
+        }
+    }
+
+    private final class Member extends ConsumerState {
+        Member(ConsumerName name) {
+            super(
+                    state.groups().join(name.group()),
+                    name,
+                    ConsumerIdKind.values()[random.nextInt(3)],
+                    false,
+                    4);
+        }
+
+        @Override
+        protected DeliveryState newDelivery(Copy copy, long number) {
+            return new DeliveryState(this, copy, number) {
+                @Override
+                protected int heapBytes() {
+                    return 0;
+                }
+            };
+        }
+
+        @Override
+        protected DeliveryState newUrgentDelivery(StoredMessage message, long number, long since) {
+            throw new AssertionError("this history has no urgent messages");
+        }
+
+        @Override
+        protected void wake() {
+            outputs.add("wake " + name);
+            awake.add(this);
+        }
+    }
+}
