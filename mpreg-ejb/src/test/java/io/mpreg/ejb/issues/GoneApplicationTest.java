@@ -134,6 +134,7 @@ class GoneApplicationTest {
                             APPLICATION,
                             "io.mpreg.api.",
                             "io.mpreg.client.",
+                            "io.mpreg.concurrent.",
                             "io.mpreg.wire."));
         }
     }
