@@ -17,7 +17,7 @@ import java.util.Optional;
  *     messages addressed to all consumers
  * @param group the consumer group; empty for the default group. Each group gets every message, and
  *     its members share them
- * @param prefetch the maximum number of unsettled deliveries, capped at {@link #MOST_PREFETCH}; 0
+ * @param prefetch the maximum number of unsettled deliveries, capped at {@link #MAX_PREFETCH}; 0
  *     for the node's default
  * @param autoAck whether a delivery counts as acknowledged once it is handed over
  * @param exclusive whether it must be the only consumer of its group. It is refused with {@link
@@ -34,7 +34,7 @@ public record ConsumerSpec(
         boolean exclusive) {
 
     /** The highest prefetch. */
-    public static final int MOST_PREFETCH = 65_535;
+    public static final int MAX_PREFETCH = 65_535;
 
     public ConsumerSpec {
         Objects.requireNonNull(queue, "queue");

@@ -16,7 +16,7 @@ class HugePrefetchTest {
             WireClient peer = node.connect();
             peer.ok("queue.create", "queue", "q");
             assertThat(peer.ok("queue.consume", "queue", "q", "prefetch", 1_000_000_000))
-                    .containsEntry("prefetch", (long) ConsumerSpec.MOST_PREFETCH);
+                    .containsEntry("prefetch", (long) ConsumerSpec.MAX_PREFETCH);
             assertThat(peer.ok("queue.consume", "queue", "q", "prefetch", 5))
                     .containsEntry("prefetch", 5L);
         }
@@ -25,11 +25,11 @@ class HugePrefetchTest {
     @Test
     void theNodeHoldsToIt() {
         try (QueueNode node = new QueueNode()) {
-            for (int i = 0; i <= ConsumerSpec.MOST_PREFETCH; i++) {
+            for (int i = 0; i <= ConsumerSpec.MAX_PREFETCH; i++) {
                 node.client.send("q", i);
             }
             assertThat(node.consume(ConsumerSpec.of("q").prefetch(1_000_000_000)).got)
-                    .hasSize(ConsumerSpec.MOST_PREFETCH);
+                    .hasSize(ConsumerSpec.MAX_PREFETCH);
         }
     }
 }

@@ -98,7 +98,7 @@ public final class TrackedRegistration<R extends Registration> {
             if (!isCurrent.test(node)) {
                 return false;
             }
-            if (!open.get() || isAt(node)) {
+            if (!isOpen() || isAt(node)) {
                 return true;
             }
             Registered<R> before = registered;

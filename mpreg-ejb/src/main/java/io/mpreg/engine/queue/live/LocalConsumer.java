@@ -160,7 +160,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
 
     private static int prefetch(ConsumerSpec spec, QueueEngineSettings defaults) {
         int asked = spec.prefetch() > 0 ? spec.prefetch() : defaults.prefetch();
-        return Math.min(asked, ConsumerSpec.MOST_PREFETCH);
+        return Math.min(asked, ConsumerSpec.MAX_PREFETCH);
     }
 
     public <T> CompletionStage<T> forApplication(CompletableFuture<T> outcome) {

@@ -51,7 +51,7 @@ public final class ConsumerOperations {
                 fields.optionalText("consumer")
                         .orElseGet(() -> session.host().ulids().next().toString());
         session.admission().checkRegistrationLimit("consumers", consumers, id);
-        int prefetch = Math.min(fields.integer("prefetch", 0, 1), ConsumerSpec.MOST_PREFETCH);
+        int prefetch = Math.min(fields.integer("prefetch", 0, 1), ConsumerSpec.MAX_PREFETCH);
         ConsumerFeed feed =
                 new ConsumerFeed(session, id, fields.flag("autoAck", false), consumers, deliveries);
         ConsumerSpec spec =
