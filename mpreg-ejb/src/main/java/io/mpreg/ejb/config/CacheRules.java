@@ -3,10 +3,10 @@ package io.mpreg.ejb.config;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.EventDependency.Condition;
 import io.mpreg.api.rpc.EventDependency.Operator;
-import io.mpreg.engine.cache.CacheEvent;
-import io.mpreg.engine.cache.EventRule;
-import io.mpreg.engine.cache.Invalidation;
-import io.mpreg.engine.cache.Trigger;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.EventRule;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.topic.TopicPattern;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class CacheRules {
     private CacheRules() {}
 
     /** Parses {@code mpreg.cache.invalidate-on}. */
-    static List<Trigger> triggers(String text) {
+    static List<InvalidationTrigger> triggers(String text) {
         return rules(text, CacheRules::trigger);
     }
 
@@ -52,12 +52,13 @@ final class CacheRules {
         return rules;
     }
 
-    private static Trigger trigger(String[] words) {
+    private static InvalidationTrigger trigger(String[] words) {
         if (words.length != 4) {
             throw new IllegalArgumentException(String.join(" ", words));
         }
         Invalidation.By by = ValueParser.constant(Invalidation.By.class, words[2]);
-        return new Trigger(TopicPattern.of(words[0]), words[1], new Invalidation(by, words[3]));
+        return new InvalidationTrigger(
+                TopicPattern.of(words[0]), words[1], new Invalidation(by, words[3]));
     }
 
     private static EventRule event(String[] words) {

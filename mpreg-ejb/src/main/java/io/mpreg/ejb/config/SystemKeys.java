@@ -1,9 +1,9 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.api.MpregSystem;
-import io.mpreg.engine.cache.CacheEvent;
-import io.mpreg.engine.cache.CacheSettings;
-import io.mpreg.engine.cache.CoordinationSettings;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.CoordinationSettings;
 import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;

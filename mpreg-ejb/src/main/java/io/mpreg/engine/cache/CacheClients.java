@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache;
 
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.engine.cache.operation.RegionClient;
 import io.mpreg.engine.gate.ClientContext;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class CacheClients {
 
     /** How many are kept; a caller that uses more regions gets the further ones anew every time. */
-    private static final int MOST = 1000;
+    private static final int MAX_CLIENTS = 1000;
 
     private final CacheEngine engine;
     private final ClientContext context;
@@ -45,7 +46,7 @@ public final class CacheClients {
             return known;
         }
         RegionClient fresh = engine.open(context, name, Optional.empty());
-        if (regions.size() < MOST) {
+        if (regions.size() < MAX_CLIENTS) {
             regions.put(name, fresh);
         }
         return fresh;

@@ -5,7 +5,26 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
-import io.mpreg.engine.cache.peer.Peers;
+import io.mpreg.engine.cache.cluster.FederatedInvalidation;
+import io.mpreg.engine.cache.cluster.PeerCluster;
+import io.mpreg.engine.cache.cluster.PeerOutbox;
+import io.mpreg.engine.cache.operation.CacheContext;
+import io.mpreg.engine.cache.operation.CacheEventPublisher;
+import io.mpreg.engine.cache.operation.ChangeCause;
+import io.mpreg.engine.cache.operation.EntryLoader;
+import io.mpreg.engine.cache.operation.InvalidationCascade;
+import io.mpreg.engine.cache.operation.InvalidationRule;
+import io.mpreg.engine.cache.operation.RegionClient;
+import io.mpreg.engine.cache.operation.RegionMetricsPublisher;
+import io.mpreg.engine.cache.region.CacheCluster;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.region.SharedRegionState;
+import io.mpreg.engine.cache.region.SingleNode;
+import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.CachePeers;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
@@ -37,9 +56,9 @@ public final class CacheEngine implements AutoCloseable {
     private final Router router;
     private final Timers timers;
     private final CacheCluster cluster;
-    private final Cascade cascade;
-    private final CacheCore core;
-    private final Figures figures;
+    private final InvalidationCascade cascade;
+    private final CacheContext core;
+    private final RegionMetricsPublisher metrics;
     private final Map<RouteReceiver, TopicPattern> receivers = new ConcurrentHashMap<>();
     private volatile Timers.@Nullable Timer timer;
 
@@ -73,30 +92,32 @@ public final class CacheEngine implements AutoCloseable {
             UlidSource ulids,
             Router router,
             Monitor monitor,
-            Optional<Peers> peers,
+            Optional<CachePeers> peers,
             MemoryBudget memory) {
         this.settings = settings;
         this.router = router;
         this.timers = platform.timers();
-        Ledger ledger =
-                new Ledger(platform.clock(), memory, memory.account("cache", this::giveBack));
+        SharedRegionState shared =
+                new SharedRegionState(
+                        platform.clock(), memory, memory.account("cache", this::reclaim));
 
-        Announcer announcer = new Announcer(node, platform.clock(), ulids, router, monitor);
-        Regions regions = new Regions(settings, ledger, this::attach);
+        CacheEventPublisher events =
+                new CacheEventPublisher(node, platform.clock(), ulids, router, monitor);
+        Regions regions = new Regions(settings, shared, this::attach);
         if (peers.isPresent()) {
-            PeerDesk desk = new PeerDesk(node, platform.clock(), ulids, router, peers.get());
+            PeerOutbox outbox = new PeerOutbox(node, platform.clock(), ulids, router, peers.get());
             PeerCluster joined =
-                    new PeerCluster(settings, platform, regions, ledger, announcer, desk);
+                    new PeerCluster(settings, platform, regions, shared, events, outbox);
             this.cluster = joined;
             joined.listenTo(peers.get());
         } else {
             this.cluster = new SingleNode(node.node(), regions);
         }
-        this.cascade = new Cascade(regions, ledger, announcer, cluster);
-        Loading loading = new Loading(ledger, announcer, ulids, settings.loadTimeout());
-        this.core = new CacheCore(regions, cascade, loading, announcer, cluster);
-        this.figures =
-                new Figures(
+        this.cascade = new InvalidationCascade(regions, shared, events, cluster);
+        EntryLoader loading = new EntryLoader(shared, events, ulids, settings.loadTimeout());
+        this.core = new CacheContext(regions, cascade, loading, events, cluster);
+        this.metrics =
+                new RegionMetricsPublisher(
                         regions,
                         platform.clock(),
                         router,
@@ -105,20 +126,20 @@ public final class CacheEngine implements AutoCloseable {
                         settings.coordination().analyticsInterval());
         monitor.counts(MpregSystem.CACHE, regions::uses);
         subscribe(
-                ForeignInvalidation.pattern(node.cluster()),
-                new ForeignInvalidation(node.cluster(), cascade));
-        for (Trigger trigger : settings.triggers()) {
+                FederatedInvalidation.pattern(node.cluster()),
+                new FederatedInvalidation(node.cluster(), cascade));
+        for (InvalidationTrigger trigger : settings.triggers()) {
             String id = "cache-rule-" + ulids.next();
             subscribe(
                     trigger.on(),
-                    new InvalidationRule(id, trigger.region(), trigger.what(), cascade));
+                    new InvalidationRule(id, trigger.region(), trigger.invalidation(), cascade));
         }
         this.timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
     }
 
-    private void giveBack(long bytes) {
-        core.regions().giveBack(bytes);
-        cascade.settle();
+    private void reclaim(long bytes) {
+        core.regions().reclaim(bytes);
+        cascade.processEvictions();
     }
 
     private CacheCluster.RegionListener attach(Region region) {
@@ -127,10 +148,10 @@ public final class CacheEngine implements AutoCloseable {
 
     private void tick() {
         if (core.isOpen()) {
-            core.regions().all().forEach(Region::upkeep);
-            cascade.settle();
+            core.regions().all().forEach(Region::maintain);
+            cascade.processEvictions();
             cluster.tick();
-            figures.tick();
+            metrics.tick();
             timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
         }
     }
@@ -154,7 +175,8 @@ public final class CacheEngine implements AutoCloseable {
     }
 
     RegionClient open(ClientContext context, String region, Optional<String> correlation) {
-        return new RegionClient(core, context, Names.region(region), Cause.of(correlation));
+        return new RegionClient(
+                core, context, CacheNames.region(region), ChangeCause.of(correlation));
     }
 
     /** All regions on behalf of a caller; to be kept as long as the caller is there. */
@@ -180,18 +202,18 @@ public final class CacheEngine implements AutoCloseable {
      *
      * @return empty if the key has an entry or somebody computes it already
      */
-    public Optional<Reservation> reserve(
+    public Optional<LoadReservation> reserve(
             String region, String key, PutOptions options, Optional<String> correlation) {
-        core.open();
-        Names.key(key);
-        Names.options(options);
-        return core.loading()
+        core.ensureOpen();
+        CacheNames.key(key);
+        CacheNames.options(options);
+        return core.loader()
                 .reserve(
-                        core.regions().obtain(Names.region(region)),
+                        core.regions().obtain(CacheNames.region(region)),
                         key,
                         options,
-                        Cause.of(correlation))
-                .map(place -> new Reservation(place, cascade));
+                        ChangeCause.of(correlation))
+                .map(place -> new LoadReservation(place, cascade));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.Reservation;
+import io.mpreg.engine.cache.LoadReservation;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.wire.json.CanonicalJson;
@@ -54,7 +54,7 @@ public final class CachedResults implements ResultCache {
                 .map(CachedResults::place);
     }
 
-    private static Place place(Reservation reservation) {
+    private static Place place(LoadReservation reservation) {
         return new Place() {
             @Override
             public void keep(Payload result) {

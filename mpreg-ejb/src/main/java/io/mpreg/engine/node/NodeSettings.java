@@ -1,6 +1,6 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.MonitorSettings;

@@ -3,7 +3,7 @@ package io.mpreg.engine.node;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.Trigger;
+import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -123,7 +123,7 @@ final class Systems implements AutoCloseable {
                             cache,
                             new ClientContext(
                                     Caller.NODE, Codecs.plain(), gate, platform.workers())));
-            if (settings.cache().triggers().stream().anyMatch(Trigger::isOfCommands)) {
+            if (settings.cache().triggers().stream().anyMatch(InvalidationTrigger::isOfCommands)) {
                 rpc.publishCommandEnds();
             }
             exchange.keepPublicationsIn(queues::existing);

@@ -8,11 +8,11 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.api.rpc.EventDependency.Condition;
 import io.mpreg.api.rpc.EventDependency.Operator;
-import io.mpreg.engine.cache.CacheEvent;
-import io.mpreg.engine.cache.CacheSettings;
-import io.mpreg.engine.cache.EventRule;
-import io.mpreg.engine.cache.Invalidation;
-import io.mpreg.engine.cache.Trigger;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.EventRule;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -101,11 +101,11 @@ class NodeConfigurationTest {
         CacheSettings cache = read().node().cache();
         assertThat(cache.triggers())
                 .containsExactly(
-                        new Trigger(
+                        new InvalidationTrigger(
                                 TopicPattern.of("catalog.changed.#"),
                                 "prices",
                                 Invalidation.tag("catalog")),
-                        new Trigger(
+                        new InvalidationTrigger(
                                 TopicPattern.of("feed.ended"),
                                 "prices",
                                 Invalidation.pattern("#")));

@@ -13,6 +13,7 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class CacheEngineTest {
+public class CacheEngineTest {
 
     private final CacheFixture cache = new CacheFixture();
     private final CacheClient region = cache.client("r");
@@ -281,7 +282,7 @@ class CacheEngineTest {
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
     }
 
-    static void assertBad(
+    public static void assertBad(
             org.assertj.core.api.ThrowableAssert.ThrowingCallable call, String field) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(

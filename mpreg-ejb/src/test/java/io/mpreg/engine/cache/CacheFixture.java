@@ -3,6 +3,7 @@ package io.mpreg.engine.cache;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -31,12 +32,12 @@ public final class CacheFixture {
     public final VirtualTime time = new VirtualTime();
     final NodeInfo node = new NodeInfo("n1", "c1", "test");
     public final UnifiedRouter router = new UnifiedRouter(node);
-    final List<Event> events = Collections.synchronizedList(new ArrayList<>());
-    final UlidSource ulids = new UlidSource(time, new SplittableRandom(1));
+    public final List<Event> events = Collections.synchronizedList(new ArrayList<>());
+    public final UlidSource ulids = new UlidSource(time, new SplittableRandom(1));
     public final ClientContext context =
             new ClientContext(
                     Caller.local("test"),
-                    new TreeCodec(),
+                    new JsonTreeTestCodec(),
                     new Gate(GateSettings.defaults()),
                     Runnable::run);
     public final CacheEngine engine;
@@ -112,7 +113,7 @@ public final class CacheFixture {
         return messages;
     }
 
-    List<String> eventTypes() {
+    public List<String> eventTypes() {
         synchronized (events) {
             return events.stream().map(Event::type).toList();
         }

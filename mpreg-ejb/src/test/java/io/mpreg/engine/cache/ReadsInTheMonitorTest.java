@@ -6,6 +6,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -42,7 +43,7 @@ class ReadsInTheMonitorTest {
     private static ClientContext context() {
         return new ClientContext(
                 Caller.local("test"),
-                new TreeCodec(),
+                new JsonTreeTestCodec(),
                 new Gate(GateSettings.defaults()),
                 Runnable::run);
     }

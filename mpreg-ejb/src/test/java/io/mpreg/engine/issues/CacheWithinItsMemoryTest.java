@@ -9,7 +9,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.CacheFixture;
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayDeque;

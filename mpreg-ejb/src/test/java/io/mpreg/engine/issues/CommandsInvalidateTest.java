@@ -8,9 +8,9 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
-import io.mpreg.engine.cache.CacheSettings;
-import io.mpreg.engine.cache.Invalidation;
-import io.mpreg.engine.cache.Trigger;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeIdentity;
 import io.mpreg.engine.node.NodeSettings;
@@ -27,8 +27,8 @@ class CommandsInvalidateTest {
 
     @TempDir Path data;
 
-    private static Trigger on(String pattern) {
-        return new Trigger(TopicPattern.of(pattern), "r", Invalidation.pattern("#"));
+    private static InvalidationTrigger on(String pattern) {
+        return new InvalidationTrigger(TopicPattern.of(pattern), "r", Invalidation.pattern("#"));
     }
 
     @Test

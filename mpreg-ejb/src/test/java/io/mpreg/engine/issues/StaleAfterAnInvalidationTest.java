@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
-import io.mpreg.engine.cache.CacheEvent;
 import io.mpreg.engine.cache.CacheFixture;
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.route.Routes;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;

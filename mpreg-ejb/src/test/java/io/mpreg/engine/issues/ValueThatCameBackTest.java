@@ -2,7 +2,7 @@ package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.cache.Agreement;
+import io.mpreg.engine.cache.cluster.Agreement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

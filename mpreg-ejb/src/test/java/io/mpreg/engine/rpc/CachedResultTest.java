@@ -10,7 +10,7 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.node.CachedResults;
 import io.mpreg.engine.time.Platform;

@@ -11,7 +11,7 @@ import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;

@@ -7,7 +7,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.CacheClients;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;

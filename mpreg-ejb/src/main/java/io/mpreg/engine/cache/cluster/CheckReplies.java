@@ -1,0 +1,50 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.store.RegionEntry;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a node says of its entries of a region when nodes are compared. */
+final class CheckReplies {
+
+    private static final int MAX_LINES = 4096;
+    private static final int MAX_CHARACTERS = 256 << 10;
+
+    private CheckReplies() {}
+
+    /** Answers a question, with the entries of the parts in which the asker has others. */
+    static PeerMessage.Checked answer(Region region, PeerMessage.Check check) {
+        RegionCoordinator coordinator = RegionCoordinator.of(region);
+        RegionFingerprints fingerprints = coordinator.fingerprints();
+        long mask = fingerprints.differing(check.fingerprints());
+        List<PeerMessage.Line> lines = new ArrayList<>();
+        int room = MAX_CHARACTERS;
+        boolean cut = false;
+        for (RegionEntry entry : region.entries()) {
+            if (mask == 0 || cut) {
+                break;
+            }
+            String key = entry.key();
+            long fingerprint =
+                    RegionFingerprints.within(mask, key) ? coordinator.fingerprint(key) : 0;
+            if (fingerprint != 0) {
+                room -= key.length() + Long.BYTES;
+                cut = room < 0 || lines.size() == MAX_LINES;
+                if (!cut) {
+                    lines.add(new PeerMessage.Line(key, fingerprint));
+                }
+            }
+        }
+        return new PeerMessage.Checked(
+                region.name(),
+                check.round(),
+                region.size(),
+                fingerprints,
+                coordinator.held(),
+                lines,
+                cut);
+    }
+}

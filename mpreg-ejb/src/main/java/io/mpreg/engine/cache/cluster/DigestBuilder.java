@@ -1,0 +1,34 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.time.VectorClock;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Gathers how far a node is with each of its regions. */
+final class DigestBuilder {
+
+    private final Map<String, Long> sent = new HashMap<>();
+    private final Map<String, VectorClock> held = new HashMap<>();
+    private final Map<String, Long> fingerprints = new HashMap<>();
+
+    /** Adds a region of copies. */
+    void invalidating(String region, long count) {
+        sent.put(region, count);
+    }
+
+    /** Adds a replicated region. */
+    void replicated(String region, long count, VectorClock clock, long fingerprint) {
+        sent.put(region, count);
+        held.put(region, clock);
+        fingerprints.put(region, fingerprint);
+    }
+
+    boolean isEmpty() {
+        return sent.isEmpty();
+    }
+
+    PeerMessage.Digest digest() {
+        return new PeerMessage.Digest(sent, held, fingerprints);
+    }
+}

@@ -1,0 +1,179 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
+import io.mpreg.engine.cache.operation.ChangeCause;
+import io.mpreg.engine.cache.operation.InvalidationCascade;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.time.VectorClock;
+import io.mpreg.engine.topic.TopicName;
+import java.util.HashMap;
+import java.util.Map;
+
+/*
+ * Which keys a lost invalidation meant, nobody can tell, and any copy here may be one of them: so a
+ * gap in what another node tells drops all copies. An invalidation that comes late or twice is
+ * carried out all the same; to drop too much is safe.
+ */
+/**
+ * Coordinates a region in which every node keeps its own copies, and a write drops those of others.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class InvalidationCoordinator implements RegionCoordinator {
+
+    private final Region region;
+    private final PeerOutbox outbox;
+    private final InvalidationCascade cascade;
+    private final Object order = new Object();
+    private final Map<String, Long> digestReceived = new HashMap<>();
+    private long sent;
+
+    /** Whether something happened that no other node was there to be told of. */
+    private volatile boolean unsent;
+
+    InvalidationCoordinator(Region region, PeerOutbox outbox, InvalidationCascade cascade) {
+        this.region = region;
+        this.sent = outbox.initialSequence();
+        this.outbox = outbox;
+        this.cascade = cascade;
+    }
+
+    @Override
+    public void wrote(RegionEntry entry) {
+        broadcast(Invalidation.By.KEY, entry.key());
+    }
+
+    @Override
+    public void invalidated(Invalidation invalidation) {
+        broadcast(invalidation.by(), invalidation.value());
+    }
+
+    private void broadcast(Invalidation.By by, String value) {
+        if (outbox.alone()) {
+            if (!unsent) {
+                unsent = true;
+            }
+            return;
+        }
+        synchronized (order) {
+            countUnsent();
+            sent++;
+            outbox.broadcast(
+                    topic(by, value),
+                    new PeerMessage.Invalidate(region.name(), sent, by.name(), value));
+        }
+    }
+
+    /*
+     * However much it was, it counts as one message that nobody got: who was away finds a gap. What
+     * is noted after the note was taken counts for the next time.
+     */
+    private void countUnsent() {
+        if (unsent) {
+            unsent = false;
+            sent++;
+        }
+    }
+
+    private TopicName topic(Invalidation.By by, String value) {
+        return by == Invalidation.By.KEY
+                ? region.topics().invalidation(value)
+                : region.topics().writes().topic();
+    }
+
+    @Override
+    public void receive(String from, PeerMessage message) {
+        if (message instanceof PeerMessage.Invalidate invalidate) {
+            if (invalidate.sequence() > 0 && missed(from, invalidate.sequence() - 1)) {
+                dropAll();
+            }
+            arrived(from, invalidate.sequence());
+            cascade.invalidate(
+                    region.name(),
+                    new Invalidation(Invalidation.By.valueOf(invalidate.by()), invalidate.value()),
+                    ChangeCause.ofPeer());
+        } else if (message instanceof PeerMessage.Write write) {
+            // The other node replicates what this one does not: what is here is old in any case.
+            cascade.invalidate(
+                    region.name(), Invalidation.key(write.record().key()), ChangeCause.ofPeer());
+        }
+    }
+
+    @Override
+    public void digestReceived(String from, PeerMessage.Digest digest) {
+        long sequence = digest.sent().getOrDefault(region.name(), 0L);
+        if (missed(from, sequence)) {
+            dropAll();
+            arrived(from, sequence);
+        }
+    }
+
+    @Override
+    public void digest(DigestBuilder parts) {
+        synchronized (order) {
+            countUnsent();
+            parts.invalidating(region.name(), sent);
+        }
+    }
+
+    @Override
+    public void detached() {
+        synchronized (order) {
+            outbox.retireSequence(sent);
+        }
+    }
+
+    @Override
+    public void tick() {
+        synchronized (order) {
+            // Who comes back has told more than the 0 that is known of it then.
+            digestReceived.keySet().retainAll(outbox.others());
+        }
+    }
+
+    private boolean missed(String from, long sequence) {
+        synchronized (order) {
+            return sequence > digestReceived.getOrDefault(from, 0L);
+        }
+    }
+
+    private void arrived(String from, long sequence) {
+        synchronized (order) {
+            digestReceived.merge(from, sequence, Math::max);
+        }
+    }
+
+    private void dropAll() {
+        region.counters().countGap();
+        cascade.invalidate(region.name(), Invalidation.pattern("#"), ChangeCause.ofPeer());
+    }
+
+    @Override
+    public RegionFingerprints fingerprints() {
+        FingerprintSums sums = new FingerprintSums();
+        for (RegionEntry entry : region.entries()) {
+            sums.replace(entry.key(), 0, RegionFingerprints.of(entry.key(), entry.value()));
+        }
+        return sums.now();
+    }
+
+    @Override
+    public long fingerprint(String key) {
+        RegionEntry entry = region.peek(key);
+        return entry == null ? 0 : RegionFingerprints.of(key, entry.value());
+    }
+
+    @Override
+    public VectorClock held() {
+        Map<String, Long> known = new HashMap<>();
+        synchronized (order) {
+            known.putAll(digestReceived);
+            countUnsent();
+            known.put(outbox.self(), sent);
+        }
+        return new VectorClock(known);
+    }
+}

@@ -1,0 +1,97 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.api.cache.CacheCheck;
+import io.mpreg.api.cache.PeerWarmUp;
+import io.mpreg.engine.cache.operation.CacheEventPublisher;
+import io.mpreg.engine.cache.operation.InvalidationCascade;
+import io.mpreg.engine.cache.region.CacheCluster;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.region.SharedRegionState;
+import io.mpreg.engine.cache.spi.CachePeers;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.time.Platform;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The cluster of a node that can have peers. It gives each region the coordinator for its mode.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class PeerCluster implements CacheCluster {
+
+    private final CacheSettings settings;
+    private final Regions regions;
+    private final CacheEventPublisher events;
+    private final PeerOutbox outbox;
+    private final InvalidationCascade cascade;
+    private final PeerInbox inbox;
+    private final ConsistencyRepair repairs;
+    private final PeerFetcher fetcher;
+
+    public PeerCluster(
+            CacheSettings settings,
+            Platform platform,
+            Regions regions,
+            SharedRegionState shared,
+            CacheEventPublisher events,
+            PeerOutbox outbox) {
+        this.settings = settings;
+        this.regions = regions;
+        this.events = events;
+        this.outbox = outbox;
+        this.cascade = new InvalidationCascade(regions, shared, events, this);
+        Duration timeout = settings.coordination().checkTimeout();
+        ConsistencyChecker consistency = new ConsistencyChecker(outbox, platform.timers(), timeout);
+        this.inbox = new PeerInbox(regions, cascade, outbox, consistency);
+        this.repairs = new ConsistencyRepair(regions, cascade, consistency, platform);
+        this.fetcher = new PeerFetcher(outbox, platform, timeout);
+    }
+
+    /** Starts to receive messages from peers. */
+    public void listenTo(CachePeers peers) {
+        peers.deliverTo(inbox::receive);
+    }
+
+    @Override
+    public RegionListener attach(Region region) {
+        return switch (region.spec().mode()) {
+            case LOCAL -> RegionCoordinator.LOCAL;
+            case INVALIDATION -> new InvalidationCoordinator(region, outbox, cascade);
+            case REPLICATED ->
+                    new ReplicationCoordinator(region, settings, outbox, cascade, events);
+        };
+    }
+
+    @Override
+    public void invalidated(String name, Invalidation invalidation) {
+        Region region = regions.find(name);
+        if (region != null) {
+            RegionCoordinator.of(region).invalidated(invalidation);
+        } else {
+            outbox.invalidateElsewhere(name, invalidation);
+        }
+    }
+
+    @Override
+    public void regionRemoved(String region) {
+        outbox.removeElsewhere(region);
+    }
+
+    @Override
+    public CompletionStage<CacheCheck> check(String region, boolean repair) {
+        return repairs.check(region, repair);
+    }
+
+    @Override
+    public CompletionStage<PeerWarmUp> fetch(Region region) {
+        return fetcher.fetch(region);
+    }
+
+    @Override
+    public void tick() {
+        inbox.tick();
+    }
+}

@@ -1,0 +1,135 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
+import io.mpreg.engine.cache.region.RegionTopics;
+import io.mpreg.engine.cache.spi.CacheMessageClass;
+import io.mpreg.engine.cache.spi.CachePeers;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.Router;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.topic.Taxonomy;
+import io.mpreg.engine.topic.TopicName;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Makes messages of what the caches of the cluster tell each other, and hands them over.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. {@link #broadcast} and {@link #send}
+ * may be called with locks held, {@link #publishLocally} may not.
+ */
+public final class PeerOutbox {
+
+    private final NodeInfo node;
+    private final Clock clock;
+    private final UlidSource ulids;
+    private final Router router;
+    private final CachePeers peers;
+    private final AtomicLong initialSequence = new AtomicLong();
+    private final Provenance provenance;
+
+    public PeerOutbox(
+            NodeInfo node, Clock clock, UlidSource ulids, Router router, CachePeers peers) {
+        this.node = node;
+        this.clock = clock;
+        this.ulids = ulids;
+        this.router = router;
+        this.peers = peers;
+        this.provenance = Provenance.local(MpregSystem.CACHE, node.cluster());
+    }
+
+    String self() {
+        return peers.self();
+    }
+
+    boolean alone() {
+        return peers.others().isEmpty();
+    }
+
+    List<String> others() {
+        return List.copyOf(peers.others());
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    void broadcast(TopicName topic, PeerMessage message) {
+        peers.broadcast(message(topic, message));
+    }
+
+    void send(String peer, TopicName topic, PeerMessage message) {
+        peers.send(peer, message(topic, message));
+    }
+
+    /** Tells the others of an invalidation in a region that this node does not have. */
+    void invalidateElsewhere(String region, Invalidation invalidation) {
+        if (!alone()) {
+            broadcast(
+                    invalidation.by() == Invalidation.By.KEY
+                            ? RegionTopics.invalidation(new KeyRef(region, invalidation.value()))
+                            : Taxonomy.CACHE_COORDINATION.topic("invalidation", region),
+                    new PeerMessage.Invalidate(
+                            region, 0, invalidation.by().name(), invalidation.value()));
+        }
+    }
+
+    /** Tells the others that a region is removed. */
+    void removeElsewhere(String region) {
+        if (!alone()) {
+            broadcast(RegionTopics.coordination("remove", region), new PeerMessage.Remove(region));
+        }
+    }
+
+    /** Tells those in this node who listen to the topic. */
+    void publishLocally(TopicName topic, PeerMessage message) {
+        if (router.reachesAnyone(topic, MessageKind.CACHE)) {
+            router.dispatch(message(topic, message));
+        }
+    }
+
+    /** The topic of messages that compare how far nodes are. */
+    TopicName gossip() {
+        return Taxonomy.CACHE_GOSSIP.topic(node.node());
+    }
+
+    private UnifiedMessage message(TopicName topic, PeerMessage message) {
+        CacheMessageClass kind = message.kind();
+        Payload payload = PeerMessageCodec.write(message, clock.nanos());
+        return new UnifiedMessage(
+                ulids.next(),
+                topic,
+                MessageKind.CACHE,
+                kind.guarantee(),
+                kind.priority(),
+                payload,
+                Correlation.onto(new Headers(Map.of("peer", peers.self()))),
+                provenance,
+                clock.millis(),
+                UnifiedMessage.NO_DEADLINE);
+    }
+
+    /**
+     * The number after which a new region counts what it tells other nodes: none that a removed
+     * region of the same name has used.
+     */
+    long initialSequence() {
+        return initialSequence.get();
+    }
+
+    void retireSequence(long last) {
+        initialSequence.accumulateAndGet(last, Math::max);
+    }
+}

@@ -1,0 +1,107 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.api.cache.CacheDifference;
+import io.mpreg.api.cache.CacheDifference.Kind;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.cluster.ConsistencyReport.NodeState;
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.store.RegionEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What comes to light while the nodes answer what they hold of a region.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class RegionComparison {
+
+    /** How many differences are listed. */
+    private static final int MAX_DIFFERENCES = 1000;
+
+    private final String name;
+    private final @Nullable Region region;
+    private final Set<String> silent;
+    private final Map<String, NodeState> nodes = new HashMap<>();
+    private final List<CacheDifference> differences = new ArrayList<>();
+    private final Set<String> elsewhere = new HashSet<>();
+    private boolean cut;
+
+    /**
+     * @param region the region, if this node has it
+     * @param asked the nodes that are to answer
+     */
+    RegionComparison(String name, @Nullable Region region, Set<String> asked) {
+        this.name = name;
+        this.region = region;
+        this.silent = new HashSet<>(asked);
+    }
+
+    /** Takes the answer of a node; whether it is the last one that was awaited. */
+    synchronized boolean answered(String from, PeerMessage.Checked answer) {
+        if (!silent.remove(from)) {
+            return false;
+        }
+        state(from, answer);
+        if (region != null) {
+            compare(from, region, answer);
+        }
+        return silent.isEmpty();
+    }
+
+    /** Takes what a node says of itself. */
+    synchronized void state(String node, PeerMessage.Checked answer) {
+        nodes.put(
+                node,
+                new NodeState(answer.entries(), answer.fingerprints().whole(), answer.held()));
+    }
+
+    private void compare(String from, Region here, PeerMessage.Checked answer) {
+        // Copies of a source are each node's own: there, only other values are a difference.
+        boolean same = here.spec().mode() == RegionSpec.Mode.REPLICATED;
+        RegionCoordinator coordinator = RegionCoordinator.of(here);
+        Set<String> theirs = new HashSet<>();
+        for (PeerMessage.Line line : answer.lines()) {
+            theirs.add(line.key());
+            long own = coordinator.fingerprint(line.key());
+            if (own == 0) {
+                elsewhere.add(line.key());
+            }
+            if (own != line.fingerprint() && (own != 0 || same)) {
+                add(line.key(), own == 0 ? Kind.MISSING_HERE : Kind.VALUE, from);
+            }
+        }
+        cut |= answer.cut();
+        if (same && !answer.cut()) {
+            long mask = coordinator.fingerprints().differing(answer.fingerprints());
+            for (RegionEntry entry : here.entries()) {
+                String key = entry.key();
+                if (RegionFingerprints.within(mask, key) && !theirs.contains(key)) {
+                    add(key, Kind.MISSING_THERE, from);
+                }
+            }
+        }
+    }
+
+    private void add(String key, Kind kind, String node) {
+        if (differences.size() < MAX_DIFFERENCES) {
+            differences.add(new CacheDifference(key, kind, node));
+        } else {
+            cut = true;
+        }
+    }
+
+    synchronized ConsistencyReport report() {
+        long here = region == null ? 0 : region.size();
+        long most = nodes.values().stream().mapToLong(NodeState::entries).max().orElse(0);
+        return new ConsistencyReport(
+                name, Math.max(most, here + elsewhere.size()), nodes, silent, differences, cut);
+    }
+}

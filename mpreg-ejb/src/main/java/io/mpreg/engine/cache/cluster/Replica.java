@@ -1,0 +1,174 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.engine.cache.cluster.WriteTable.KeyState;
+import io.mpreg.engine.cache.cluster.protocol.Siblings;
+import io.mpreg.engine.cache.cluster.protocol.WriteContent;
+import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
+import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
+import io.mpreg.engine.cache.operation.CacheEventPublisher;
+import io.mpreg.engine.cache.operation.ChangeCause;
+import io.mpreg.engine.cache.operation.InvalidationCascade;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.time.VectorClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node has of a replicated region: makes entries of what others wrote, and takes those
+ * out that do not count any more.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; holds one stripe at a time.
+ */
+final class Replica {
+
+    private final Region region;
+    private final WriteTable records;
+    private final PeerOutbox outbox;
+    private final InvalidationCascade cascade;
+    private final CacheEventPublisher events;
+
+    Replica(
+            Region region,
+            WriteTable records,
+            PeerOutbox outbox,
+            InvalidationCascade cascade,
+            CacheEventPublisher events) {
+        this.region = region;
+        this.records = records;
+        this.outbox = outbox;
+        this.cascade = cascade;
+        this.events = events;
+    }
+
+    /**
+     * Makes known what somebody wrote, and shows it if it counts.
+     *
+     * @param known what its teller holds
+     * @return whether it was news
+     */
+    boolean apply(WriteRecord record, VectorClock known) {
+        KeyRef id = new KeyRef(region.name(), record.key());
+        KeyState after;
+        RegionEntry gone = null;
+        RegionEntry visible = null;
+        ReentrantLock keyLock = region.keyLock(id);
+        keyLock.lock();
+        try {
+            KeyState before = records.of(record.key());
+            Siblings merged =
+                    before == null ? Siblings.of(record) : before.siblings().merge(record);
+            if (before != null && merged == before.siblings()) {
+                return false;
+            }
+            WriteRecord winner = merged.winner(records.resolver());
+            RegionEntry present = before == null ? null : before.visible();
+            if (present != null && before.siblings().winner(records.resolver()) == winner) {
+                after = new KeyState(merged, present);
+            } else {
+                WriteContent content = winner.content();
+                if (content != null && content.attributes().lifeAt(outbox.clock().nanos()) > 0) {
+                    visible = region.accept(id, content.value(), content.attributes());
+                }
+                if (visible == null) {
+                    gone = region.dropSilently(id);
+                }
+                after = new KeyState(merged, visible);
+            }
+            records.put(record.key(), after, outbox.clock().nanos());
+            if (visible != null && !region.holds(visible)) {
+                records.evicted(visible, outbox.clock().nanos());
+            }
+        } finally {
+            keyLock.unlock();
+        }
+        announce(record, after.siblings(), visible, gone, known);
+        return true;
+    }
+
+    private void announce(
+            WriteRecord record,
+            Siblings siblings,
+            @Nullable RegionEntry visible,
+            @Nullable RegionEntry gone,
+            VectorClock known) {
+        ChangeCause cause = ChangeCause.ofPeer();
+        if (visible != null) {
+            events.replicated(visible, cause);
+        }
+        if (gone != null) {
+            events.invalidated(gone.id(), gone, cause);
+        }
+        if (record.state() == WriteRecord.State.GONE) {
+            cascade.dropDependentsOfPeerKey(
+                    new KeyRef(region.name(), record.key()), entry -> knew(entry, known));
+        }
+        if (siblings.conflict()) {
+            region.counters().countConflict();
+            events.conflict(region, record.key(), siblings.records());
+        }
+    }
+
+    /** Whether who holds that much knew of an entry of this region. */
+    private boolean knew(RegionEntry entry, VectorClock known) {
+        if (Region.of(entry) != region) {
+            return false;
+        }
+        KeyState held = records.of(entry.key());
+        if (held == null || held.visible() != entry) {
+            return false;
+        }
+        WriteStamp stamp = held.siblings().winner(records.resolver()).stamp();
+        return known.of(stamp.owner()) >= stamp.sequence();
+    }
+
+    /** Drops what nodes wrote of which writes are missing. */
+    void lost(List<String> owners) {
+        List<KeyRef> dropped = new ArrayList<>();
+        region.counters().countGap();
+        records.forEach(
+                (key, held) -> {
+                    for (WriteRecord record : held.siblings().records()) {
+                        if (record.isLive() && owners.contains(record.stamp().owner())) {
+                            forget(record, dropped);
+                        }
+                    }
+                });
+        cascade.dropDependentsLocally(dropped);
+    }
+
+    /** Keeps of writes only the stamps. */
+    void forget(List<WriteRecord> dead) {
+        List<KeyRef> dropped = new ArrayList<>();
+        dead.forEach(record -> forget(record, dropped));
+        cascade.dropDependentsLocally(dropped);
+    }
+
+    private void forget(WriteRecord record, List<KeyRef> dropped) {
+        String key = record.key();
+        KeyRef id = new KeyRef(region.name(), key);
+        ReentrantLock keyLock = region.keyLock(id);
+        keyLock.lock();
+        try {
+            KeyState held = records.of(key);
+            if (held == null) {
+                return;
+            }
+            Siblings rest =
+                    held.siblings()
+                            .map(each -> each.stamp().same(record.stamp()) ? each.evicted() : each);
+            boolean shows = held.visible() != null && rest.winner(records.resolver()).isLive();
+            if (held.visible() != null && !shows) {
+                region.discard(held.visible());
+                dropped.add(id);
+            }
+            records.put(
+                    key, new KeyState(rest, shows ? held.visible() : null), outbox.clock().nanos());
+        } finally {
+            keyLock.unlock();
+        }
+    }
+}

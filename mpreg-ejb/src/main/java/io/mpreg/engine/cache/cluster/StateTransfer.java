@@ -1,0 +1,160 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
+import io.mpreg.engine.cache.cluster.protocol.Siblings;
+import io.mpreg.engine.cache.cluster.protocol.WriteContent;
+import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
+import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.time.VectorClock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Gives other nodes what they lack of a replicated region, and gathers what comes in several parts.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class StateTransfer {
+
+    private static final int PART_FACTS = 512;
+    private static final int PART_BYTES = 256 << 10;
+
+    /** How many answers are gathered at the same time. */
+    private static final int MAX_PARTIAL_REPLIES = 16;
+
+    private final Region region;
+    private final PeerOutbox outbox;
+    private final WriteTable records;
+    private final Map<Long, PartialReply> answers = new LinkedHashMap<>();
+
+    /** The parts of an answer that have come. */
+    private static final class PartialReply {
+        final Set<Integer> parts = new HashSet<>();
+        final Map<String, Set<WriteStamp>> seen = new HashMap<>();
+    }
+
+    StateTransfer(Region region, PeerOutbox outbox, WriteTable records) {
+        this.region = region;
+        this.outbox = outbox;
+        this.records = records;
+    }
+
+    void ask(String peer, PeerMessage.Ask question) {
+        outbox.send(peer, region.topics().coordination("repair"), question);
+        outbox.publishLocally(region.topics().coordination("repair"), question);
+    }
+
+    /**
+     * Sends what an asker lacks.
+     *
+     * @param held what this node holds without a gap
+     */
+    void answer(String asker, PeerMessage.Ask ask, VectorClock held) {
+        VectorClock forgotten = records.forgotten();
+        boolean full =
+                forgotten.counts().entrySet().stream()
+                        .anyMatch(owner -> ask.held().of(owner.getKey()) < owner.getValue());
+        long complete =
+                full
+                        ? RegionFingerprints.ALL
+                        : records.fingerprints().differing(ask.fingerprints());
+        List<List<WriteRecord>> packets = new ArrayList<>();
+        packets.add(new ArrayList<>());
+        long[] bytes = new long[1];
+        records.forEach(
+                (key, known) -> {
+                    // All or none, also those of which only the stamp is left: one of several
+                    // would count for more than it does.
+                    if (RegionFingerprints.within(complete, key)
+                            || lacks(ask.held(), known.siblings())) {
+                        known.siblings().records().forEach(record -> add(packets, record, bytes));
+                    }
+                });
+        // Read last: what is not among the facts because it left meanwhile is among these.
+        VectorClock left = records.evictedAndForgotten();
+        for (int part = 0; part < packets.size(); part++) {
+            outbox.send(
+                    asker,
+                    region.topics().coordination("state"),
+                    new PeerMessage.State(
+                            region.name(),
+                            ask.round(),
+                            held,
+                            region.spec(),
+                            left,
+                            complete,
+                            part,
+                            packets.size(),
+                            packets.get(part)));
+        }
+    }
+
+    private static boolean lacks(VectorClock held, WriteStamp stamp) {
+        return held.of(stamp.owner()) < stamp.sequence();
+    }
+
+    private static boolean lacks(VectorClock held, Siblings siblings) {
+        return siblings.records().stream().anyMatch(record -> lacks(held, record.stamp()));
+    }
+
+    private static void add(List<List<WriteRecord>> packets, WriteRecord record, long[] bytes) {
+        WriteContent content = record.content();
+        List<WriteRecord> last = packets.get(packets.size() - 1);
+        long size = 200 + record.key().length() + (content == null ? 0 : content.value().size());
+        if (last.size() >= PART_FACTS || bytes[0] + size > PART_BYTES && !last.isEmpty()) {
+            last = new ArrayList<>();
+            packets.add(last);
+            bytes[0] = 0;
+        }
+        bytes[0] += size;
+        last.add(record);
+    }
+
+    /** Takes a part of an answer; whether it is the last one that was missing. */
+    synchronized boolean complete(PeerMessage.State state) {
+        PartialReply answer = answers.computeIfAbsent(state.round(), round -> new PartialReply());
+        if (answers.size() > MAX_PARTIAL_REPLIES) {
+            answers.remove(answers.keySet().iterator().next());
+        }
+        for (WriteRecord record : state.records()) {
+            if (RegionFingerprints.within(state.complete(), record.key())) {
+                answer.seen.computeIfAbsent(record.key(), k -> new HashSet<>()).add(record.stamp());
+            }
+        }
+        return answer.parts.add(state.part()) && answer.parts.size() == state.parts();
+    }
+
+    /**
+     * What is live here, although who sent everything knew of it and does not have it any more.
+     *
+     * @param sure whether only what cannot have left there by itself
+     */
+    synchronized List<WriteRecord> unknownTo(PeerMessage.State state, boolean sure) {
+        List<WriteRecord> unknown = new ArrayList<>();
+        PartialReply answer = answers.remove(state.round());
+        Map<String, Set<WriteStamp>> seen = answer == null ? Map.of() : answer.seen;
+        records.forEach(
+                (key, known) -> {
+                    if (!RegionFingerprints.within(state.complete(), key)) {
+                        return;
+                    }
+                    Set<WriteStamp> theirs = seen.getOrDefault(key, Set.of());
+                    for (WriteRecord record : known.siblings().records()) {
+                        if (record.isLive()
+                                && !lacks(state.held(), record.stamp())
+                                && (!sure || lacks(state.left(), record.stamp()))
+                                && !theirs.contains(record.stamp())) {
+                            unknown.add(record);
+                        }
+                    }
+                });
+        return unknown;
+    }
+}

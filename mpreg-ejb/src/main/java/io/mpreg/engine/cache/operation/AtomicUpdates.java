@@ -1,0 +1,135 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.cache.AtomicOperation;
+import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.StructureResult;
+import io.mpreg.api.cache.StructureType;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.structure.AtomicOutcome;
+import io.mpreg.engine.cache.structure.JsonTrees;
+import io.mpreg.engine.cache.structure.MutableStructure;
+import io.mpreg.engine.cache.structure.StructureArguments;
+import io.mpreg.engine.cache.structure.StructureOutcome;
+import io.mpreg.engine.gate.ClientContext;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Atomic operations and data structures: read, compute and write an entry while nobody else does.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class AtomicUpdates {
+
+    private final CacheContext core;
+    private final ClientContext context;
+    private final ChangeCause cause;
+
+    AtomicUpdates(CacheContext core, ClientContext context, ChangeCause cause) {
+        this.core = core;
+        this.context = context;
+        this.cause = cause;
+    }
+
+    AtomicResult atomic(
+            Region region,
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value) {
+        Payload wanted = context.encode(expected);
+        Payload given = context.encode(value);
+        return change(
+                region,
+                key,
+                (before, writer) -> {
+                    Payload old = before == null ? null : before.value();
+                    AtomicOutcome step = AtomicOutcome.of(operation, old, wanted, given);
+                    step.write()
+                            .ifPresent(
+                                    payload -> {
+                                        context.gate().admitPayload(payload);
+                                        writer.write(payload);
+                                    });
+                    Value former = value(old == null ? Payload.NULL : old);
+                    return new AtomicResult(
+                            step.write().isPresent(),
+                            former,
+                            step.write().map(this::value).orElse(former),
+                            step.reason());
+                });
+    }
+
+    /**
+     * @param present the region if there is one; it is made only if the operation writes
+     */
+    StructureResult structure(
+            Supplier<Region> obtain,
+            @Nullable Region present,
+            String key,
+            StructureType type,
+            String operation,
+            Map<String, ?> arguments) {
+        StructureArguments given = StructureArguments.encode(operation, arguments, context);
+        if (present == null) {
+            StructureOutcome step = new MutableStructure(type, null).apply(operation, given);
+            if (!step.changed()) {
+                return result(step);
+            }
+        }
+        Region region = present == null ? obtain.get() : present;
+        return change(
+                region,
+                key,
+                (before, writer) -> {
+                    MutableStructure own = before == null ? null : before.structure();
+                    boolean inPlace = own != null && own.type() == type && fits(region, own, given);
+                    MutableStructure live =
+                            inPlace
+                                    ? own
+                                    : new MutableStructure(
+                                            type, before == null ? null : before.value());
+                    StructureOutcome step = live.apply(operation, given);
+                    StructureResult result = result(step);
+                    if (step.changed()) {
+                        if (!inPlace) {
+                            context.gate().admitPayload(live.payload());
+                        }
+                        writer.write(live);
+                    }
+                    return result;
+                });
+    }
+
+    /*
+     * A change in place cannot be taken back. One that may turn out not to be allowed works on a
+     * copy, whose JSON tells.
+     */
+    private boolean fits(Region region, MutableStructure live, StructureArguments given) {
+        long size = (long) live.bytes() + given.size();
+        return context.gate().holds(size) && region.holds(size) && !given.isDeep();
+    }
+
+    private <R> R change(
+            Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+        Region.Changed<R> changed = region.change(key, change);
+        if (changed.written() != null) {
+            core.events().written(changed.written(), cause.orCurrent());
+        }
+        core.cascade().processEvictions();
+        return changed.result();
+    }
+
+    private StructureResult result(StructureOutcome step) {
+        return new StructureResult(value(JsonTrees.payload(step.result())), step.size());
+    }
+
+    private Value value(Payload payload) {
+        return new Value(payload, context.codec());
+    }
+}

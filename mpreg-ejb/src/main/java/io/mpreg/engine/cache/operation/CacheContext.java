@@ -1,0 +1,69 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cache.region.CacheCluster;
+import io.mpreg.engine.cache.region.Regions;
+
+/**
+ * The parts that a region's clients work with.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class CacheContext {
+
+    private final Regions regions;
+    private final InvalidationCascade cascade;
+    private final EntryLoader loader;
+    private final CacheEventPublisher events;
+    private final CacheCluster cluster;
+    private volatile boolean closed;
+
+    public CacheContext(
+            Regions regions,
+            InvalidationCascade cascade,
+            EntryLoader loading,
+            CacheEventPublisher events,
+            CacheCluster cluster) {
+        this.regions = regions;
+        this.cascade = cascade;
+        this.loader = loading;
+        this.events = events;
+        this.cluster = cluster;
+    }
+
+    public Regions regions() {
+        return regions;
+    }
+
+    InvalidationCascade cascade() {
+        return cascade;
+    }
+
+    public EntryLoader loader() {
+        return loader;
+    }
+
+    CacheEventPublisher events() {
+        return events;
+    }
+
+    CacheCluster cluster() {
+        return cluster;
+    }
+
+    public void ensureOpen() {
+        if (closed) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node's cache has stopped");
+        }
+    }
+
+    public boolean isOpen() {
+        return !closed;
+    }
+
+    public void close() {
+        closed = true;
+        regions.close();
+    }
+}

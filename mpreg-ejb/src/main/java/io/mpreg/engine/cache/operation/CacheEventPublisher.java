@@ -1,0 +1,305 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.cluster.protocol.WriteContent;
+import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
+import io.mpreg.engine.cache.region.CacheTopic;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionTopics;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.CacheMessageClass;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.store.RemovalReason;
+import io.mpreg.engine.monitor.Event;
+import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.Router;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.Payloads;
+import io.mpreg.wire.json.Json;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the router and the monitor what happens in the cache, and is where messages leave that keep
+ * other nodes in step. Nothing is built that nobody would receive.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. Called without locks held, because
+ * receivers run on the calling thread.
+ */
+public final class CacheEventPublisher {
+
+    /** The header that names the invalidation rules on a message's way, parted by commas. */
+    static final String RULES_HEADER = "cacheRules";
+
+    private final Clock clock;
+    private final UlidSource ulids;
+    private final Router router;
+    private final Monitor monitor;
+    private final Provenance provenance;
+    private final Ulid base;
+
+    public CacheEventPublisher(
+            NodeInfo node, Clock clock, UlidSource ulids, Router router, Monitor monitor) {
+        this.clock = clock;
+        this.ulids = ulids;
+        this.router = router;
+        this.monitor = monitor;
+        this.base = ulids.next();
+        this.provenance = Provenance.local(MpregSystem.CACHE, node.cluster());
+    }
+
+    void written(RegionEntry entry, ChangeCause cause) {
+        Region.of(entry).countWrite();
+        if (monitor.watches(MpregSystem.CACHE)) {
+            monitor.remember(
+                    Event.of(
+                            MpregSystem.CACHE,
+                            "cache.put",
+                            entry.id(),
+                            cause.correlation().isPresent()
+                                    ? cause.correlation().get()
+                                    : writeId(entry),
+                            null),
+                    entry.createdMillis());
+        }
+        Region region = Region.of(entry);
+        if (region.spec().mode() != RegionSpec.Mode.LOCAL) {
+            CacheTopic topic = region.topics().writes();
+            if (topic.hasReceivers(router)) {
+                send(
+                        topic.topic(),
+                        entry.id(),
+                        body("put", entry.id(), entry),
+                        CacheMessageClass.COORDINATION,
+                        cause);
+            }
+        }
+        publish(region, CacheEvent.PUT, entry.key(), entry, cause);
+    }
+
+    /** An entry came from another node. */
+    public void replicated(RegionEntry entry, ChangeCause cause) {
+        recordEvent("cache.replicated", entry.id(), cause);
+        publish(Region.of(entry), CacheEvent.PUT, entry.key(), entry, cause);
+    }
+
+    /** Nodes wrote a key without knowing of each other. */
+    public void conflict(Region region, String key, List<WriteRecord> records) {
+        KeyRef id = new KeyRef(region.name(), key);
+        ChangeCause cause = ChangeCause.current();
+        recordEvent("cache.conflict", id, cause);
+        boolean manual = region.spec().conflict() == RegionSpec.Conflict.MANUAL;
+        if (!manual && !region.publishes(CacheEvent.CONFLICT)) {
+            return;
+        }
+        TopicName topic = region.topics().event(CacheEvent.CONFLICT).topic();
+        if (router.reachesAnyone(topic, MessageKind.CACHE)) {
+            Map<String, @Nullable Object> body = body("conflict", id, null);
+            body.put("values", records.stream().map(CacheEventPublisher::value).toList());
+            send(topic, id, body, CacheMessageClass.MONITORING, cause);
+        }
+    }
+
+    private static Map<String, @Nullable Object> value(WriteRecord record) {
+        Map<String, @Nullable Object> value = new LinkedHashMap<>();
+        value.put("node", record.stamp().owner());
+        value.put("writtenAt", record.stamp().millis());
+        value.put("quality", record.stamp().quality());
+        value.put("present", record.isLive());
+        WriteContent content = record.content();
+        value.put("value", content == null ? null : Payloads.toFrame(content.value()));
+        return value;
+    }
+
+    void removed(RegionEntry entry, ChangeCause cause) {
+        recordEvent("cache.removed", entry.id(), cause);
+        publish(Region.of(entry), CacheEvent.REMOVE, entry.key(), null, cause);
+    }
+
+    /** A region was removed; of its entries each was told. */
+    void removed(Region region, ChangeCause cause) {
+        KeyRef id = new KeyRef(region.name(), "#");
+        recordEvent("cache.region.removed", id, cause);
+        TopicName topic = region.topics().coordination("remove");
+        if (router.reachesAnyone(topic, MessageKind.CACHE)) {
+            Map<String, @Nullable Object> body = new LinkedHashMap<>();
+            body.put("event", "region.removed");
+            body.put("region", region.name());
+            send(topic, id, body, CacheMessageClass.COORDINATION, cause);
+        }
+    }
+
+    /** A key is invalid now, whether or not this node had it. */
+    public void invalidated(KeyRef id, @Nullable RegionEntry dropped, ChangeCause cause) {
+        if (dropped != null) {
+            recordEvent("cache.invalidated", id, cause);
+        }
+        TopicName topic =
+                dropped == null
+                        ? RegionTopics.invalidation(id)
+                        : Region.of(dropped).topics().invalidation(id.key());
+        if (router.reachesAnyone(topic, MessageKind.CACHE)) {
+            send(topic, id, body("invalidate", id, null), CacheMessageClass.INVALIDATION, cause);
+        }
+        if (dropped != null) {
+            publish(Region.of(dropped), CacheEvent.INVALIDATE, id.key(), null, cause);
+        }
+    }
+
+    void evicted(RegionEntry entry, RemovalReason reason) {
+        CacheEvent event = reason == RemovalReason.EXPIRED ? CacheEvent.EXPIRE : CacheEvent.EVICT;
+        publish(
+                Region.of(entry),
+                event,
+                entry.key(),
+                null,
+                ChangeCause.REQUEST,
+                switch (reason) {
+                    case EVICTED -> Map.of("cause", "SIZE");
+                    case RECLAIMED -> Map.of("cause", "MEMORY");
+                    default -> Map.of();
+                });
+    }
+
+    /*
+     * Reads and writes are counted by the region. What ties them to others is remembered in full; of the rest
+     * one in some, so that a timeline shows that there were any.
+     */
+    void hit(Region region, RegionEntry entry, long hits, ChangeCause cause) {
+        if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, hits, cause)) {
+            long now = clock.millis();
+            monitor.remember(event("cache.hit", entry.id(), cause, now), now);
+        }
+        if (region.publishesReads()) {
+            publish(region, CacheEvent.HIT, entry.key(), entry, cause);
+        }
+    }
+
+    void missed(Region region, String key, long misses, ChangeCause cause) {
+        if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, misses, cause)) {
+            KeyRef id = new KeyRef(region.name(), key);
+            long now = clock.millis();
+            monitor.remember(event("cache.miss", id, cause, now), now);
+        }
+        if (region.publishesReads()) {
+            publish(region, CacheEvent.MISS, key, null, cause);
+        }
+    }
+
+    private static boolean isRecorded(Region region, long number, ChangeCause cause) {
+        return region.isSample(number) || cause.correlation().isPresent();
+    }
+
+    /*
+     * Of a writing that belongs to nothing else, an id of its own: its version tells it from the
+     * others of its region, and regions are far apart. An id of the source would have to be above
+     * all others, which nobody asks for here.
+     */
+    private Ulid writeId(RegionEntry entry) {
+        long region = (long) Region.of(entry).name().hashCode() << Integer.SIZE;
+        return new Ulid(
+                entry.createdMillis() << Short.SIZE | base.high() & 0xFFFF,
+                base.low() + region + entry.version());
+    }
+
+    private void recordEvent(String type, KeyRef id, ChangeCause cause) {
+        if (monitor.watches(MpregSystem.CACHE)) {
+            monitor.record(event(type, id, cause, clock.millis()));
+        }
+    }
+
+    private Event event(String type, KeyRef id, ChangeCause cause, long now) {
+        Object correlation =
+                cause.correlation().isPresent() ? cause.correlation().get() : ulids.next(now);
+        return Event.of(MpregSystem.CACHE, type, id, correlation, null);
+    }
+
+    private void publish(
+            Region region,
+            CacheEvent event,
+            String key,
+            @Nullable RegionEntry entry,
+            ChangeCause cause) {
+        publish(region, event, key, entry, cause, Map.of());
+    }
+
+    private void publish(
+            Region region,
+            CacheEvent event,
+            String key,
+            @Nullable RegionEntry entry,
+            ChangeCause cause,
+            Map<String, String> details) {
+        if (!region.publishes(event)) {
+            return;
+        }
+        CacheTopic topic = region.topics().event(event);
+        if (topic.hasReceivers(router)) {
+            KeyRef id = new KeyRef(region.name(), key);
+            Map<String, @Nullable Object> body = body(event.word(), id, entry);
+            body.putAll(details);
+            if (region.fulfils(body, entry)) {
+                send(topic.topic(), id, body, CacheMessageClass.MONITORING, cause);
+            }
+        }
+    }
+
+    private void send(
+            TopicName topic,
+            KeyRef id,
+            Map<String, @Nullable Object> body,
+            CacheMessageClass kind,
+            ChangeCause cause) {
+        router.dispatch(
+                new UnifiedMessage(
+                        ulids.next(),
+                        topic,
+                        MessageKind.CACHE,
+                        kind.guarantee(),
+                        kind.priority(),
+                        Payload.json(Json.write(body)),
+                        headers(String.valueOf(body.get("event")), id, cause),
+                        provenance,
+                        clock.millis(),
+                        UnifiedMessage.NO_DEADLINE));
+    }
+
+    private static Headers headers(String event, KeyRef id, ChangeCause cause) {
+        Map<String, String> headers = new HashMap<>();
+        headers.put("event", event);
+        headers.put("region", id.region());
+        headers.put("key", id.key());
+        cause.correlation().ifPresent(given -> headers.put(Headers.CORRELATION_ID, given));
+        if (!cause.rules().isEmpty()) {
+            headers.put(RULES_HEADER, String.join(",", cause.rules()));
+        }
+        return new Headers(headers);
+    }
+
+    private static Map<String, @Nullable Object> body(
+            String event, KeyRef id, @Nullable RegionEntry entry) {
+        Map<String, @Nullable Object> body = new LinkedHashMap<>();
+        body.put("event", event);
+        body.put("region", id.region());
+        body.put("key", id.key());
+        if (entry != null) {
+            body.put("version", entry.version());
+            body.put("value", Payloads.toFrame(entry.value()));
+        }
+        return body;
+    }
+}

@@ -1,0 +1,40 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.api.cache.CacheReservation;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.gate.ClientContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of a value that a caller computes.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+record ClientReservation(
+        EntryLoader.ReservedLoad place, InvalidationCascade cascade, ClientContext context)
+        implements CacheReservation {
+
+    @Override
+    public String generation() {
+        return place.generation();
+    }
+
+    @Override
+    public boolean keep(@Nullable Object value) {
+        return keep(value, place.options());
+    }
+
+    @Override
+    public boolean keep(@Nullable Object value, PutOptions options) {
+        CacheNames.options(options);
+        boolean kept = place.keep(context.encode(value), options) != null;
+        cascade.processEvictions();
+        return kept;
+    }
+
+    @Override
+    public void close() {
+        place.abandon();
+    }
+}

@@ -1,0 +1,324 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.cache.CacheLoader;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.engine.cache.region.InFlightLoad;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.SharedRegionState;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.EntryAttributes;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.time.UlidSource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads what a region does not have: of the callers that miss a key at the same time one loads, on
+ * its own thread, and the others wait for it.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class EntryLoader {
+
+    private final SharedRegionState shared;
+    private final CacheEventPublisher events;
+    private final UlidSource ulids;
+    private final Duration timeout;
+
+    public EntryLoader(
+            SharedRegionState shared,
+            CacheEventPublisher events,
+            UlidSource ulids,
+            Duration timeout) {
+        this.ulids = ulids;
+        this.shared = shared;
+        this.events = events;
+        this.timeout = timeout;
+    }
+
+    /** What is loaded, for whom and by which means. */
+    record Request<T>(
+            Region region,
+            String key,
+            Class<T> type,
+            CacheLoader<T> loader,
+            PutOptions options,
+            ClientContext context,
+            ChangeCause cause) {
+
+        KeyRef id() {
+            return new KeyRef(region.name(), key);
+        }
+    }
+
+    <T> @Nullable T load(Request<T> request) {
+        Thread self = Thread.currentThread();
+        while (true) {
+            InFlightLoad mine = new InFlightLoad(request.id(), request.options(), self);
+            InFlightLoad other = shared.loads().register(mine);
+            if (other != null) {
+                Payload value = join(other, self);
+                if (value == InFlightLoad.LOOK_AGAIN) {
+                    continue;
+                }
+                return request.context().codec().decode(value, request.type());
+            }
+            RegionEntry present = present(mine, request.region());
+            return present == null
+                    ? loadAndStore(mine, request)
+                    : request.context().codec().decode(present.value(), request.type());
+        }
+    }
+
+    /**
+     * The entry of a key whose load has just begun: one that ended just before has left it. Who has
+     * joined meanwhile looks for it too, since it may be gone by now.
+     */
+    private @Nullable RegionEntry present(InFlightLoad load, Region region) {
+        RegionEntry present = region.peek(load.id().key());
+        if (present != null) {
+            shared.loads().unregister(load);
+            load.result().complete(InFlightLoad.LOOK_AGAIN);
+        }
+        return present;
+    }
+
+    /**
+     * Loads an entry anew on the caller's executor. If that fails the entry stays, and the next
+     * reader that finds it old tries again.
+     */
+    <T> void refresh(Request<T> request, RegionEntry old) {
+        try {
+            request.context()
+                    .callbacks()
+                    .execute(
+                            () -> {
+                                Object before =
+                                        Correlation.enter(
+                                                request.cause().correlation().orElse(null));
+                                try {
+                                    reload(request);
+                                } finally {
+                                    Correlation.leave(before);
+                                    old.endRefresh();
+                                }
+                            });
+        } catch (RejectedExecutionException busy) {
+            old.endRefresh();
+        }
+    }
+
+    private <T> void reload(Request<T> request) {
+        InFlightLoad load =
+                new InFlightLoad(request.id(), request.options(), Thread.currentThread());
+        if (shared.loads().register(load) == null) {
+            try {
+                loadAndStore(load, request);
+                request.region().counters().countRefresh();
+            } catch (MpregException failed) {
+                // The old entry stays, and its next reader tries again.
+            }
+        }
+    }
+
+    /** Reserves the place of a value, for which others wait; empty if there is one, or will be. */
+    public Optional<ReservedLoad> reserve(
+            Region region, String key, PutOptions options, ChangeCause cause) {
+        InFlightLoad mine = new InFlightLoad(new KeyRef(region.name(), key), options, null);
+        return shared.loads().register(mine) == null && present(mine, region) == null
+                ? Optional.of(new ReservedLoad(mine, region, options, cause, null))
+                : Optional.empty();
+    }
+
+    /**
+     * Reserves the place of a value that somebody outside the node loads. Nobody waits for it, so
+     * it may never come.
+     *
+     * @param old the entry that is to be replaced; null if there is none
+     */
+    ReservedLoad reserveDetached(
+            Region region,
+            String key,
+            PutOptions options,
+            ChangeCause cause,
+            @Nullable RegionEntry old) {
+        InFlightLoad mine = new InFlightLoad(new KeyRef(region.name(), key), options, null);
+        shared.loads().registerDetached(mine, ulids.next().toString());
+        return new ReservedLoad(mine, region, options, cause, old);
+    }
+
+    /** A load that somebody else carries out. */
+    public final class ReservedLoad {
+
+        private final InFlightLoad load;
+        private final Region region;
+        private final PutOptions options;
+        private final ChangeCause cause;
+        private final @Nullable RegionEntry old;
+        private final long start = shared.clock().nanos();
+
+        private ReservedLoad(
+                InFlightLoad load,
+                Region region,
+                PutOptions options,
+                ChangeCause cause,
+                @Nullable RegionEntry old) {
+            this.load = load;
+            this.region = region;
+            this.options = options;
+            this.cause = cause;
+            this.old = old;
+        }
+
+        String generation() {
+            return load.generation();
+        }
+
+        public PutOptions options() {
+            return options;
+        }
+
+        /** Keeps the value unless something came between; returns the entry if it did. */
+        public @Nullable RegionEntry keep(Payload value, PutOptions how) {
+            if (!load.result().complete(value)) {
+                return null;
+            }
+            long took = shared.clock().nanos() - start;
+            PutOptions costed = how.cost().isZero() ? how.cost(Duration.ofNanos(took)) : how;
+            RegionEntry kept = region.keep(load, value, region.attributes(costed));
+            region.counters().countLoad(took);
+            if (old != null) {
+                old.endRefresh();
+                region.counters().countRefresh();
+            }
+            if (kept != null) {
+                events.written(kept, cause);
+            }
+            return kept;
+        }
+
+        public void abandon() {
+            shared.loads().unregister(load);
+            if (load.result()
+                            .completeExceptionally(
+                                    failed(load.id(), "whoever computed the value gave up", null))
+                    && old != null) {
+                old.endRefresh();
+            }
+        }
+    }
+
+    private <T> @Nullable T loadAndStore(InFlightLoad load, Request<T> request) {
+        boolean stored = false;
+        try {
+            long start = shared.clock().nanos();
+            T loaded = run(load.id(), request.loader());
+            long took = shared.clock().nanos() - start;
+            Payload value = request.context().encode(loaded);
+            RegionEntry kept = request.region().keep(load, value, attributes(request, took));
+            stored = true;
+            load.result().complete(value);
+            request.region().counters().countLoad(took);
+            if (kept != null) {
+                events.written(kept, request.cause());
+            }
+            return loaded;
+        } catch (MpregException e) {
+            load.result().completeExceptionally(e);
+            throw e;
+        } finally {
+            shared.loads().unregister(load);
+            if (!stored) {
+                load.result()
+                        .completeExceptionally(
+                                failed(load.id(), "its thread ended abruptly", null));
+            }
+        }
+    }
+
+    private static EntryAttributes attributes(Request<?> request, long took) {
+        PutOptions options = request.options();
+        return request.region()
+                .attributes(
+                        options.cost().isZero() ? options.cost(Duration.ofNanos(took)) : options);
+    }
+
+    private static <T> @Nullable T run(KeyRef id, CacheLoader<T> loader) {
+        try {
+            return loader.load(id.key());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failed(id, "it was interrupted", e);
+        } catch (Exception e) {
+            throw failed(id, e.toString(), e);
+        }
+    }
+
+    private Payload join(InFlightLoad load, Thread self) {
+        if (!shared.loads().beginWait(load, self)) {
+            throw MpregException.of(
+                    ErrorCode.EXECUTION_FAILED,
+                    "the load of '"
+                            + load.id()
+                            + "' would wait for itself: a loader asks, directly or through others,"
+                            + " for a key that is loaded because of it",
+                    details(load.id()));
+        }
+        try {
+            return load.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw copyFailure(load.id(), e.getCause());
+        } catch (TimeoutException e) {
+            throw MpregException.of(
+                    ErrorCode.TIMED_OUT,
+                    "another caller's load of '"
+                            + load.id()
+                            + "' did not end within "
+                            + timeout
+                            + " (mpreg.cache.load-timeout)",
+                    details(load.id()),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw MpregException.of(
+                    ErrorCode.CANCELLED,
+                    "interrupted while another caller loaded '" + load.id() + "'",
+                    details(load.id()),
+                    e);
+        } finally {
+            shared.loads().endWait(self);
+        }
+    }
+
+    /** The same failure, with the stack of whom it is told. */
+    private static MpregException copyFailure(KeyRef id, @Nullable Throwable failure) {
+        if (failure instanceof MpregException known) {
+            Throwable cause = known.getCause() == null ? known : known.getCause();
+            return MpregException.of(known.code(), known.getMessage(), known.details(), cause);
+        }
+        return failed(id, String.valueOf(failure), failure);
+    }
+
+    private static MpregException failed(KeyRef id, String reason, @Nullable Throwable cause) {
+        return MpregException.of(
+                ErrorCode.EXECUTION_FAILED,
+                "the loader of '" + id + "' failed: " + reason,
+                details(id),
+                cause);
+    }
+
+    private static Map<String, String> details(KeyRef id) {
+        return Map.of("region", id.region(), "key", id.key());
+    }
+}

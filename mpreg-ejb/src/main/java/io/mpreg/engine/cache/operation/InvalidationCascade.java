@@ -1,0 +1,280 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.engine.cache.region.CacheCluster;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.region.SharedRegionState;
+import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.spi.KeyPattern;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.RegionEntry;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes entries out together with everything that depends on them.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads; holds one stripe at a time.
+ */
+public final class InvalidationCascade {
+
+    private final Regions regions;
+    private final SharedRegionState shared;
+    private final CacheEventPublisher events;
+    private final CacheCluster cluster;
+
+    public InvalidationCascade(
+            Regions regions,
+            SharedRegionState shared,
+            CacheEventPublisher events,
+            CacheCluster cluster) {
+        this.regions = regions;
+        this.shared = shared;
+        this.events = events;
+        this.cluster = cluster;
+    }
+
+    /** Carries out an invalidation and returns the number of entries dropped. */
+    public int invalidate(String name, Invalidation invalidation, ChangeCause cause) {
+        Region region = regions.find(name);
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        List<KeyRef> keys =
+                switch (invalidation.by()) {
+                    case KEY ->
+                            dropKey(
+                                    region,
+                                    new KeyRef(name, CacheNames.key(invalidation.value())),
+                                    dropped,
+                                    cause);
+                    case PATTERN -> {
+                        KeyPattern pattern = KeyPattern.of(invalidation.value());
+                        yield region == null ? List.of() : region.dropMatching(pattern, dropped);
+                    }
+                    case TAG -> {
+                        String tag = CacheNames.tag(invalidation.value());
+                        yield region == null ? List.of() : region.dropTagged(tag, dropped);
+                    }
+                    case DEPENDENCY -> CacheNames.inputs(name, invalidation.value());
+                };
+        dropDependents(
+                keys,
+                invalidation.by() == Invalidation.By.DEPENDENCY ? Set.copyOf(keys) : Set.of(),
+                dropped);
+        announce(dropped, cause);
+        processEvictions();
+        notifyCluster(name, invalidation, cause);
+        return dropped.size();
+    }
+
+    private List<KeyRef> dropKey(
+            @Nullable Region region,
+            KeyRef id,
+            Map<KeyRef, RegionEntry> dropped,
+            ChangeCause cause) {
+        RegionEntry entry = null;
+        if (region != null) {
+            entry = region.drop(id);
+        } else {
+            shared.loads().markAllStale(load -> load.id().equals(id));
+        }
+        if (entry != null) {
+            dropped.put(id, entry);
+        } else {
+            events.invalidated(id, null, cause);
+        }
+        return List.of(id);
+    }
+
+    private void notifyCluster(String name, Invalidation invalidation, ChangeCause cause) {
+        if (!cause.remote()) {
+            cluster.invalidated(name, invalidation);
+        }
+    }
+
+    /**
+     * Takes out what depends on a key that another node took out and told everybody of, except what
+     * that one takes out itself.
+     */
+    public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent) {
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        dropDependents(
+                List.of(id),
+                Set.of(),
+                (entry, fits) ->
+                        Region.of(entry)
+                                .dropIf(
+                                        entry.id(),
+                                        present -> fits.test(present) && !sent.test(present)),
+                dropped);
+        announce(dropped, ChangeCause.ofPeer());
+        processEvictions();
+    }
+
+    /**
+     * Takes out, on this node only, what depends on keys that this node does not trust any more.
+     */
+    public void dropDependentsLocally(List<KeyRef> keys) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        dropDependents(
+                keys,
+                Set.of(),
+                (entry, fits) -> Region.of(entry).dropLocally(entry.id(), fits),
+                dropped);
+        announce(dropped, ChangeCause.ofPeer());
+        processEvictions();
+    }
+
+    /** Takes out the entry of a key; what depends on it is invalidated. */
+    boolean remove(KeyRef id, ChangeCause cause) {
+        Region region = regions.find(id.region());
+        RegionEntry entry = region == null ? null : region.drop(id);
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        dropDependents(List.of(id), Set.of(), dropped);
+        if (entry != null) {
+            events.removed(entry, cause);
+        }
+        announce(dropped, cause);
+        processEvictions();
+        notifyCluster(id.region(), Invalidation.key(id.key()), cause);
+        return entry != null;
+    }
+
+    /** Takes out all entries of a region; what depends on them in others is invalidated. */
+    long clear(Region region, ChangeCause cause) {
+        Collection<KeyRef> keys = region.markLoadsStale(load -> true);
+        long count = 0;
+        for (RegionEntry found : region.entries()) {
+            RegionEntry entry = region.drop(found.id());
+            if (entry != null) {
+                count++;
+                if (shared.dependents().has(entry.id())) {
+                    keys.add(entry.id());
+                }
+                events.removed(entry, cause);
+            }
+        }
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        dropDependents(keys, Set.of(), dropped);
+        count += dropped.keySet().stream().filter(id -> id.region().equals(region.name())).count();
+        announce(dropped, cause);
+        processEvictions();
+        notifyCluster(region.name(), Invalidation.pattern("#"), cause);
+        return count;
+    }
+
+    /**
+     * Removes a region with all its entries; what depends on them in others is invalidated.
+     *
+     * @return whether it was there
+     */
+    public boolean removeRegion(String name, ChangeCause cause) {
+        Region region = regions.remove(name);
+        if (region != null) {
+            Collection<KeyRef> keys = region.markLoadsStale(load -> true);
+            for (RegionEntry found : region.entries()) {
+                RegionEntry entry = region.dropLocally(found.id(), any -> true);
+                if (entry != null) {
+                    if (shared.dependents().has(entry.id())) {
+                        keys.add(entry.id());
+                    }
+                    events.removed(entry, cause);
+                }
+            }
+            Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+            dropDependents(keys, Set.of(), dropped);
+            announce(dropped, cause);
+            region.close();
+            processEvictions();
+            events.removed(region, cause);
+        }
+        if (!cause.remote()) {
+            cluster.regionRemoved(name);
+        }
+        return region != null;
+    }
+
+    /** Looks after what left by itself: takes out what depended on it, and tells of it. */
+    public void processEvictions() {
+        if (!shared.evictionsPending()) {
+            return;
+        }
+        shared.clearEvictionsPending();
+        regions.reclaim(shared.takeOwed());
+        RegionEntry orphaned;
+        while ((orphaned = shared.nextOrphan()) != null) {
+            if (Region.of(orphaned).dropLocally(orphaned.id(), orphaned::equals) != null) {
+                Region.of(orphaned).counters().countInvalidation();
+                events.invalidated(orphaned.id(), orphaned, ChangeCause.REQUEST);
+            }
+        }
+        SharedRegionState.Eviction left;
+        while ((left = shared.nextEviction()) != null) {
+            events.evicted(left.entry(), left.reason());
+        }
+    }
+
+    /** How an entry is taken out, or its successor, if it fits; null if it does not. */
+    private interface Dropper {
+        @Nullable RegionEntry drop(RegionEntry entry, Predicate<RegionEntry> fits);
+    }
+
+    /** Takes out what depends on the keys, through any number of steps, except what is kept. */
+    private void dropDependents(
+            Collection<KeyRef> from, Set<KeyRef> kept, Map<KeyRef, RegionEntry> dropped) {
+        dropDependents(
+                from, kept, (entry, fits) -> Region.of(entry).dropIf(entry.id(), fits), dropped);
+    }
+
+    private void dropDependents(
+            Collection<KeyRef> from,
+            Set<KeyRef> kept,
+            Dropper taking,
+            Map<KeyRef, RegionEntry> dropped) {
+        if (shared.dependents().isEmpty() && !shared.loads().anyInFlight()) {
+            return;
+        }
+        Set<KeyRef> seen = new HashSet<>(from);
+        Deque<KeyRef> open = new ArrayDeque<>(from);
+        while (!open.isEmpty()) {
+            KeyRef id = open.remove();
+            // Loads first: one that ends meanwhile has filed its entry by then.
+            for (KeyRef loading :
+                    shared.loads()
+                            .markAllStale(f -> f.inputs().contains(id) && !kept.contains(f.id()))) {
+                if (seen.add(loading)) {
+                    open.add(loading);
+                }
+            }
+            for (RegionEntry dependent : shared.dependents().of(id)) {
+                if (kept.contains(dependent.id())) {
+                    continue;
+                }
+                RegionEntry taken =
+                        taking.drop(dependent, e -> e.attributes().inputs().contains(id));
+                if (taken != null) {
+                    dropped.put(taken.id(), taken);
+                }
+                if (seen.add(dependent.id())) {
+                    open.add(dependent.id());
+                }
+            }
+        }
+    }
+
+    private void announce(Map<KeyRef, RegionEntry> dropped, ChangeCause cause) {
+        dropped.values().forEach(entry -> Region.of(entry).counters().countInvalidation());
+        dropped.forEach((id, entry) -> events.invalidated(id, entry, cause));
+    }
+}

@@ -1,0 +1,56 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.RouteReceiver;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Invalidates something when a message comes on a topic. A rule that is on a message's way already
+ * does not act on it again, so rules that set off each other come to an end.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class InvalidationRule implements RouteReceiver {
+
+    private final String id;
+    private final String region;
+    private final Invalidation invalidation;
+    private final InvalidationCascade cascade;
+
+    public InvalidationRule(
+            String id, String region, Invalidation invalidation, InvalidationCascade cascade) {
+        this.id = id;
+        this.region = region;
+        this.invalidation = invalidation;
+        this.cascade = cascade;
+    }
+
+    @Override
+    public InterestKind kind() {
+        return InterestKind.CACHE_RULE;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public void accept(UnifiedMessage message) {
+        List<String> passed =
+                message.headers()
+                        .get(CacheEventPublisher.RULES_HEADER)
+                        .map(ids -> Arrays.asList(ids.split(",")))
+                        .orElse(List.of());
+        if (!passed.contains(id)) {
+            ChangeCause cause =
+                    new ChangeCause(Optional.of(message.correlationId()), passed, false)
+                            .through(id);
+            cascade.invalidate(region, invalidation, cause);
+        }
+    }
+}

@@ -1,0 +1,390 @@
+package io.mpreg.engine.cache.operation;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.cache.AtomicOperation;
+import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.CacheCheck;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheEntry;
+import io.mpreg.api.cache.CacheLoader;
+import io.mpreg.api.cache.CacheLookup;
+import io.mpreg.api.cache.CacheReservation;
+import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.cache.EntryMetadata;
+import io.mpreg.api.cache.PeerWarmUp;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cache.PutReceipt;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.cache.ScanPage;
+import io.mpreg.api.cache.StructureResult;
+import io.mpreg.api.cache.StructureType;
+import io.mpreg.api.cache.WarmOptions;
+import io.mpreg.api.cache.WarmUp;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionCounters;
+import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cache.spi.KeyPattern;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.EntryStores;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.gate.ClientContext;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One region on behalf of one caller.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class RegionClient implements CacheClient {
+
+    private final CacheContext core;
+    private final ClientContext context;
+    private final String name;
+    private final ChangeCause cause;
+
+    /** Whether everything is to be remembered, because others belong to it. */
+    private final boolean correlated;
+
+    private final AtomicUpdates updates;
+    private final DecodedValues decoded;
+    private volatile @Nullable Region known;
+
+    public RegionClient(CacheContext core, ClientContext context, String name, ChangeCause cause) {
+        this.core = core;
+        this.context = context;
+        this.name = name;
+        this.cause = cause;
+        this.correlated = cause.correlation().isPresent();
+        this.decoded = new DecodedValues(context.codec());
+        this.updates = new AtomicUpdates(core, context, cause);
+    }
+
+    @Override
+    public String region() {
+        return name;
+    }
+
+    @Override
+    public boolean configure(RegionSpec spec) {
+        core.ensureOpen();
+        EntryStores.check(spec);
+        return core.regions().create(name, spec);
+    }
+
+    @Override
+    public Optional<Value> get(String key) {
+        // Of a cache that is closed there is nothing to glance at.
+        Region region = correlated ? null : known;
+        Payload hot = region == null ? null : region.readHot(key);
+        if (hot == null) {
+            RegionEntry entry = read(key);
+            return entry == null ? Optional.empty() : Optional.of(value(entry.value()));
+        }
+        countHotRead(region, key);
+        return Optional.of(value(hot));
+    }
+
+    @Override
+    public <T> Optional<T> get(String key, Class<T> type) {
+        RegionEntry entry = read(key);
+        return entry == null ? Optional.empty() : decoded.of(entry, type);
+    }
+
+    @Override
+    public Optional<CacheEntry> entry(String key) {
+        Region region = find(key);
+        RegionEntry entry = region == null ? null : region.peek(key);
+        if (entry == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new CacheEntry(
+                        value(entry.value()),
+                        new EntryMetadata(
+                                entry.version(),
+                                Instant.ofEpochMilli(entry.createdMillis()),
+                                region.hits(entry),
+                                region.timeLeft(entry),
+                                entry.attributes().tags(),
+                                entry.attributes().cost())));
+    }
+
+    @Override
+    public <T> @Nullable T getOrLoad(
+            String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
+        CacheNames.key(key);
+        CacheNames.options(options);
+        RegionEntry entry = read(key);
+        if (entry != null) {
+            if (Region.of(entry).needsRefresh(entry) && entry.beginRefresh()) {
+                core.loader().refresh(request(key, type, loader, options), entry);
+            }
+            return decoded.of(entry, type).orElse(null);
+        }
+        try {
+            return core.loader().load(request(key, type, loader, options));
+        } finally {
+            core.cascade().processEvictions();
+        }
+    }
+
+    @Override
+    public CacheLookup getOrReserve(String key, PutOptions options) {
+        CacheNames.key(key);
+        CacheNames.options(options);
+        RegionEntry entry = read(key);
+        if (entry != null) {
+            boolean old = Region.of(entry).needsRefresh(entry) && entry.beginRefresh();
+            return new CacheLookup(
+                    Optional.of(value(entry.value())),
+                    old ? Optional.of(reserve(key, options, entry)) : Optional.empty());
+        }
+        CacheReservation place = reserve(key, options, null);
+        // It may have been written before the place was reserved.
+        RegionEntry present = obtain().peek(key);
+        if (present != null) {
+            place.close();
+        }
+        return new CacheLookup(
+                Optional.ofNullable(present).map(found -> value(found.value())),
+                present == null ? Optional.of(place) : Optional.empty());
+    }
+
+    private CacheReservation reserve(String key, PutOptions options, @Nullable RegionEntry old) {
+        return new ClientReservation(
+                core.loader().reserveDetached(obtain(), key, options, cause.orCurrent(), old),
+                core.cascade(),
+                context);
+    }
+
+    private <T> EntryLoader.Request<T> request(
+            String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
+        return new EntryLoader.Request<>(
+                obtain(), key, type, loader, options, context, cause.orCurrent());
+    }
+
+    @Override
+    public boolean contains(String key) {
+        Region region = find(key);
+        return region != null && region.peek(key) != null;
+    }
+
+    @Override
+    public PutReceipt put(String key, @Nullable Object value, PutOptions options) {
+        core.ensureOpen();
+        CacheNames.key(key);
+        CacheNames.options(options);
+        Payload payload = context.encode(value);
+        Region region = obtain();
+        Region.Written written =
+                region.put(key, payload, region.attributes(options), options.ifAbsent());
+        if (written.stored()) {
+            core.events().written(written.entry(), cause.orCurrent());
+        }
+        core.cascade().processEvictions();
+        return new PutReceipt(written.stored(), written.entry().version());
+    }
+
+    @Override
+    public boolean remove(String key) {
+        core.ensureOpen();
+        return core.cascade().remove(new KeyRef(name, CacheNames.key(key)), cause.orCurrent());
+    }
+
+    @Override
+    public int invalidate(String key) {
+        return invalidate(Invalidation.key(key));
+    }
+
+    @Override
+    public int invalidatePattern(String pattern) {
+        return invalidate(Invalidation.pattern(pattern));
+    }
+
+    @Override
+    public int invalidateTag(String tag) {
+        return invalidate(Invalidation.tag(tag));
+    }
+
+    @Override
+    public int invalidateDependency(String key) {
+        return invalidate(Invalidation.dependency(key));
+    }
+
+    @Override
+    public AtomicResult atomic(
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value) {
+        core.ensureOpen();
+        CacheNames.key(key);
+        return updates.atomic(obtain(), key, operation, expected, value);
+    }
+
+    @Override
+    public StructureResult structure(
+            String key, StructureType type, String operation, Map<String, ?> arguments) {
+        core.ensureOpen();
+        CacheNames.key(key);
+        return updates.structure(this::obtain, find(key), key, type, operation, arguments);
+    }
+
+    @Override
+    public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
+        core.ensureOpen();
+        if (limit < 1) {
+            throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
+        }
+        KeyPattern keys = KeyPattern.of(pattern);
+        Region region = core.regions().find(name);
+        return region == null
+                ? new ScanPage(List.of(), Optional.empty())
+                : KeyScan.page(region, keys, limit, cursor);
+    }
+
+    @Override
+    public <T> CompletionStage<WarmUp> warm(
+            Collection<String> keys, Class<T> type, CacheLoader<T> loader, WarmOptions options) {
+        core.ensureOpen();
+        return CacheClient.super.warm(keys, type, loader, options.unlessGiven(context.callbacks()));
+    }
+
+    @Override
+    public CompletionStage<PeerWarmUp> warmFromPeers() {
+        core.ensureOpen();
+        Region region = core.regions().find(name);
+        if (region == null || region.spec().mode() != RegionSpec.Mode.REPLICATED) {
+            return CompletableFuture.failedFuture(
+                    MpregRequestException.field(
+                            "region",
+                            "'"
+                                    + name
+                                    + "' is "
+                                    + (region == null ? "not there" : region.spec().mode())
+                                    + "; only a REPLICATED region can be fetched from other nodes,"
+                                    + " so warm this one with a loader"));
+        }
+        return core.cluster().fetch(region);
+    }
+
+    @Override
+    public CompletionStage<CacheCheck> check(boolean repair) {
+        core.ensureOpen();
+        return core.cluster().check(name, repair);
+    }
+
+    @Override
+    public long clear() {
+        core.ensureOpen();
+        Region region = core.regions().find(name);
+        return region == null ? 0 : core.cascade().clear(region, cause.orCurrent());
+    }
+
+    @Override
+    public boolean removeRegion() {
+        core.ensureOpen();
+        return core.cascade().removeRegion(name, cause.orCurrent());
+    }
+
+    @Override
+    public CacheStats stats() {
+        core.ensureOpen();
+        Region region = core.regions().find(name);
+        if (region == null) {
+            return RegionCounters.NOTHING;
+        }
+        region.cleanUp();
+        core.cascade().processEvictions();
+        return region.stats();
+    }
+
+    private int invalidate(Invalidation invalidation) {
+        core.ensureOpen();
+        return core.cascade().invalidate(name, invalidation, cause.orCurrent());
+    }
+
+    private @Nullable RegionEntry read(String key) {
+        core.ensureOpen();
+        Region region = known();
+        RegionEntry entry = region == null ? null : region.read(key);
+        if (region == null || entry == null) {
+            return missed(region, key);
+        }
+        entry.hit();
+        long hits = region.countHit();
+        if (correlated || region.reportsRead(hits)) {
+            core.events().hit(region, entry, hits, cause.orCurrent());
+        }
+        if (region.evictionsPending()) {
+            core.cascade().processEvictions();
+        }
+        return entry;
+    }
+
+    private void countHotRead(Region region, String key) {
+        long hits = region.countHit();
+        if (region.isSample(hits)) {
+            sampled(region, key, hits);
+        }
+    }
+
+    private void sampled(Region region, String key, long hits) {
+        RegionEntry entry = region.peek(key);
+        if (entry != null) {
+            core.events().hit(region, entry, hits, cause.orCurrent());
+        }
+        core.cascade().processEvictions();
+    }
+
+    private @Nullable RegionEntry missed(@Nullable Region region, String key) {
+        // Only now: whatever has an entry was checked when that was written.
+        CacheNames.key(key);
+        if (region != null) {
+            long misses = region.countMiss();
+            if (correlated || region.reportsRead(misses)) {
+                core.events().missed(region, key, misses, cause.orCurrent());
+            }
+        }
+        core.cascade().processEvictions();
+        return null;
+    }
+
+    private @Nullable Region find(String key) {
+        core.ensureOpen();
+        CacheNames.key(key);
+        return known();
+    }
+
+    private @Nullable Region known() {
+        Region region = known;
+        if (region == null || region.isRemoved()) {
+            region = core.regions().find(name);
+            known = region;
+        }
+        return region;
+    }
+
+    private Region obtain() {
+        Region region = known;
+        if (region == null || region.isRemoved()) {
+            region = core.regions().obtain(name);
+            known = region;
+        }
+        return region;
+    }
+
+    private Value value(Payload payload) {
+        return new Value(payload, context.codec());
+    }
+}

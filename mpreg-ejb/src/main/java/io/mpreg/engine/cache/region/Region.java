@@ -1,0 +1,574 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.KeyPattern;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.EntryAttributes;
+import io.mpreg.engine.cache.store.EntryStore;
+import io.mpreg.engine.cache.store.EntryStores;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.store.RemovalReason;
+import io.mpreg.engine.cache.structure.MutableStructure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of one namespace, and the rules by which they are kept.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. Writes of one key come one at a time,
+ * under its stripe; reads take no lock.
+ */
+public final class Region implements RegionEntry.Owner, EntryStore.Listener {
+
+    /** After how many reads of a thread the store catches up. */
+    private static final int MAINTENANCE_MASK = 1023;
+
+    /** Of reads that nothing ties to others one in 64 is remembered. */
+    private static final int SAMPLE_MASK = 63;
+
+    private final String name;
+    private final RegionSpec spec;
+    private final Optional<Duration> timeToLive;
+    private final RegionCapacity capacity;
+    private final long refreshMillis;
+    private final SharedRegionState shared;
+    private final RegionTopics topics;
+    private final RegionEventFilter eventFilter;
+    private final boolean publishesReads;
+    private final CacheCluster.RegionListener listener;
+    private final EntryStore store;
+    private final RegionCounters counters = new RegionCounters();
+    private final EntryIndex<String> tags = new EntryIndex<>();
+    private final AtomicLong versions = new AtomicLong();
+    private volatile boolean removed;
+
+    Region(
+            String name,
+            RegionSpec spec,
+            CacheSettings settings,
+            SharedRegionState shared,
+            Function<Region, CacheCluster.RegionListener> coordination) {
+        this.name = name;
+        this.spec = spec;
+        this.timeToLive = settings.timeToLiveOf(spec);
+        this.capacity = new RegionCapacity(settings.bytesOf(spec), shared);
+        this.refreshMillis =
+                CacheSettings.limit(spec.refreshAfter())
+                        .map(age -> Math.max(1, age.toMillis()))
+                        .orElse(0L);
+        this.shared = shared;
+        this.topics = new RegionTopics(name, spec.mode());
+        this.eventFilter = RegionEventFilter.of(settings, name);
+        this.publishesReads =
+                eventFilter.publishes(CacheEvent.HIT) || eventFilter.publishes(CacheEvent.MISS);
+        this.listener = coordination.apply(this);
+        this.store =
+                EntryStores.open(
+                        spec,
+                        settings,
+                        shared.clock(),
+                        entry -> shared.dependents().has(entry.id()),
+                        this);
+    }
+
+    /** Returns the region that created an entry. */
+    public static Region of(RegionEntry entry) {
+        return (Region) entry.owner();
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public boolean isReplicated() {
+        return spec.mode() == RegionSpec.Mode.REPLICATED
+                && listener != CacheCluster.RegionListener.NONE;
+    }
+
+    public RegionSpec spec() {
+        return spec;
+    }
+
+    public RegionTopics topics() {
+        return topics;
+    }
+
+    /** Whether something is published when it happens here. */
+    public boolean publishes(CacheEvent event) {
+        return eventFilter.publishes(event);
+    }
+
+    /** Whether reads are published. */
+    public boolean publishesReads() {
+        return publishesReads;
+    }
+
+    /**
+     * Whether somebody may want to know of a read that nothing ties to others.
+     *
+     * @param number which read of its kind it is on its thread
+     */
+    public boolean reportsRead(long number) {
+        return isSample(number) || publishesReads;
+    }
+
+    /** Whether a read is one of the few that stand for others. */
+    public boolean isSample(long number) {
+        return (number & SAMPLE_MASK) == 1;
+    }
+
+    /** Whether something left by itself that nobody has looked after yet. */
+    public boolean evictionsPending() {
+        return shared.evictionsPending();
+    }
+
+    /** Whether an event is worth publishing. */
+    public boolean fulfils(Map<String, @Nullable Object> body, @Nullable RegionEntry entry) {
+        return eventFilter.fulfilledBy(body, entry);
+    }
+
+    /** Whether an entry is to be loaded anew, although it still holds. */
+    public boolean needsRefresh(RegionEntry entry) {
+        return refreshMillis > 0
+                && shared.clock().millis() - entry.createdMillis() >= refreshMillis;
+    }
+
+    /** Returns the listener that the cluster attached to this region. */
+    public CacheCluster.RegionListener listener() {
+        return listener;
+    }
+
+    public RegionCounters counters() {
+        return counters;
+    }
+
+    /**
+     * The value of a key, which counts as a use of it and as a hit of its entry; null if the entry
+     * has to be looked at.
+     */
+    public @Nullable Payload readHot(String key) {
+        return publishesReads ? null : store.readHot(key);
+    }
+
+    /** How often an entry was read. */
+    public long hits(RegionEntry entry) {
+        return store.hits(entry);
+    }
+
+    /** The entry of a key, which counts as a use of it. */
+    public @Nullable RegionEntry read(String key) {
+        RegionEntry entry = store.read(key);
+        return entry == null || entry.orphaned() ? null : entry;
+    }
+
+    /** Counts a read that found something; returns about how many there were on the same thread. */
+    public long countHit() {
+        long hits = counters.uses.hit();
+        if ((hits & MAINTENANCE_MASK) == 0) {
+            store.maintain();
+        }
+        return hits;
+    }
+
+    /** Counts a read that found nothing; returns about how many there were on the same thread. */
+    public long countMiss() {
+        return counters.uses.miss();
+    }
+
+    /** Counts that a caller wrote. */
+    public void countWrite() {
+        counters.uses.write();
+    }
+
+    /** The entry of a key, which does not count as a use of it. */
+    public @Nullable RegionEntry peek(String key) {
+        RegionEntry entry = store.peek(key);
+        return entry == null || entry.orphaned() ? null : entry;
+    }
+
+    public Iterable<RegionEntry> entries() {
+        return store.entries();
+    }
+
+    public Optional<Duration> timeLeft(RegionEntry entry) {
+        return store.timeLeft(entry);
+    }
+
+    public CacheStats stats() {
+        store.cleanUp();
+        return counters.stats(store.size(), capacity.bytes());
+    }
+
+    /** Whether it has been removed; what is still written to it goes at once. */
+    public boolean isRemoved() {
+        return removed;
+    }
+
+    /** Begins to remove it; who writes to it from now on sees that. */
+    void remove() {
+        removed = true;
+        listener.detached();
+    }
+
+    /** Does what was put off. */
+    public void maintain() {
+        store.maintain();
+    }
+
+    /** Answers no read any more without somebody asking whether the node's cache is open. */
+    public void close() {
+        capacity.heap().close();
+        store.close();
+    }
+
+    /** Does what is due. */
+    public void cleanUp() {
+        store.cleanUp();
+    }
+
+    /** How an entry is kept that is written now with such options. */
+    public EntryAttributes attributes(PutOptions options) {
+        EntryAttributes lasting =
+                options == PutOptions.NONE
+                        ? EntryAttributes.PLAIN
+                        : new EntryAttributes(
+                                options.tags(),
+                                CacheNames.inputs(name, options.dependsOn()),
+                                options.cost(),
+                                options.weight().orElse(EntryAttributes.BY_SIZE),
+                                options.quality(),
+                                false,
+                                0);
+        Optional<Duration> life =
+                options.timeToLive().isPresent()
+                        ? CacheSettings.limit(options.timeToLive())
+                        : timeToLive;
+        return life.isEmpty() ? lasting : lasting.expiringAfter(life.get(), shared.clock().nanos());
+    }
+
+    /** The entry that a key has now, and whether it was written just now. */
+    public record Written(RegionEntry entry, boolean stored) {}
+
+    /** Writes an entry, unless there is one and it is to stay. */
+    public Written put(String key, Payload value, EntryAttributes attributes, boolean ifAbsent) {
+        ReentrantLock keyLock = shared.keyLocks().of(name, key);
+        keyLock.lock();
+        try {
+            RegionEntry present = ifAbsent ? peek(key) : null;
+            return present != null
+                    ? new Written(present, false)
+                    : new Written(write(key, value, attributes), true);
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /** What a change yielded, and the entry that it wrote, if any. */
+    public record Changed<R>(R result, @Nullable RegionEntry written) {}
+
+    /** Writes the successor of an entry, which is kept as the entry was. */
+    public interface Writer {
+
+        void write(Payload value);
+
+        /** Writes a structure that {@link Region#holds}. */
+        void write(MutableStructure value);
+    }
+
+    /** Whether there is room for a value of that many bytes. */
+    public boolean holds(long size) {
+        return capacity.fits(size);
+    }
+
+    /**
+     * Changes an entry while nobody else does. The change gets the entry, if there is one, and the
+     * means to write its successor.
+     */
+    public <R> Changed<R> change(String key, BiFunction<@Nullable RegionEntry, Writer, R> change) {
+        ReentrantLock keyLock = shared.keyLocks().of(name, key);
+        keyLock.lock();
+        try {
+            RegionEntry before = read(key);
+            EntryAttributes attributes =
+                    before == null ? attributes(PutOptions.NONE) : before.attributes();
+            RegionEntry[] written = new RegionEntry[1];
+            R result =
+                    change.apply(
+                            before,
+                            new Writer() {
+                                @Override
+                                public void write(Payload value) {
+                                    written[0] = Region.this.write(key, value, attributes);
+                                }
+
+                                @Override
+                                public void write(MutableStructure value) {
+                                    capacity.admit(name, key, value.bytes());
+                                    written[0] = wrote(place(entry(key, value, attributes)));
+                                }
+                            });
+            return new Changed<>(result, written[0]);
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /**
+     * Keeps what a load yielded, unless something came between.
+     *
+     * @return the entry; null if it was not kept
+     */
+    public @Nullable RegionEntry keep(
+            InFlightLoad load, Payload value, EntryAttributes attributes) {
+        ReentrantLock keyLock = shared.keyLocks().of(load.id());
+        keyLock.lock();
+        try {
+            boolean wanted = !load.stale() && capacity.fits(value.size());
+            // Filed before it lands: whoever does not find the load any more finds its entry.
+            RegionEntry entry = wanted ? place(load.id().key(), value, attributes) : null;
+            if (entry == null) {
+                shared.loads().unregister(load);
+            } else {
+                shared.loads().markStale(load.id());
+                listener.loaded(entry);
+            }
+            return entry;
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /** Takes out whatever a key has, and spoils its load; null if there is nothing. */
+    public @Nullable RegionEntry drop(KeyRef id) {
+        ReentrantLock keyLock = shared.keyLocks().of(id);
+        keyLock.lock();
+        try {
+            shared.loads().markStale(id);
+            RegionEntry entry = takeOut(id, present -> true);
+            listener.dropped(id.key());
+            return entry;
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /**
+     * Drops the entries with a tag, and marks the loads with that tag as stale.
+     *
+     * @param dropped receives the dropped entries
+     * @return the keys that are now invalid
+     */
+    public List<KeyRef> dropTagged(String tag, Map<KeyRef, RegionEntry> dropped) {
+        // Loads first: a load that completes meanwhile has indexed its entry by then.
+        List<KeyRef> keys = markLoadsStale(load -> load.tags().contains(tag));
+        dropAll(tags.of(tag), entry -> entry.attributes().tags().contains(tag), keys, dropped);
+        return keys;
+    }
+
+    /** Like {@link #dropTagged}, for the keys that match a pattern. */
+    public List<KeyRef> dropMatching(KeyPattern pattern, Map<KeyRef, RegionEntry> dropped) {
+        List<KeyRef> keys = markLoadsStale(load -> pattern.matches(load.id().key()));
+        dropAll(store.entries(), entry -> pattern.matches(entry.key()), keys, dropped);
+        return keys;
+    }
+
+    /** Marks the matching loads of this region as stale, and returns their keys in a new list. */
+    public List<KeyRef> markLoadsStale(Predicate<InFlightLoad> fits) {
+        return new ArrayList<>(
+                shared.loads()
+                        .markAllStale(load -> load.id().region().equals(name) && fits.test(load)));
+    }
+
+    private void dropAll(
+            Iterable<RegionEntry> candidates,
+            Predicate<RegionEntry> fits,
+            List<KeyRef> keys,
+            Map<KeyRef, RegionEntry> dropped) {
+        for (RegionEntry candidate : candidates) {
+            if (fits.test(candidate)) {
+                KeyRef id = candidate.id();
+                keys.add(id);
+                // The key may have a newer entry by now, which is tested again under its lock.
+                RegionEntry entry = dropIf(id, fits);
+                if (entry != null) {
+                    dropped.put(id, entry);
+                }
+            }
+        }
+    }
+
+    /** Takes out what a key has if it fits; null if there is nothing that does. */
+    public @Nullable RegionEntry dropIf(KeyRef id, Predicate<RegionEntry> fits) {
+        ReentrantLock keyLock = shared.keyLocks().of(id);
+        keyLock.lock();
+        try {
+            RegionEntry entry = takeOut(id, fits);
+            if (entry != null) {
+                // Whoever loads the key anew began before, or has found this entry.
+                shared.loads().markStale(id);
+                listener.dropped(id.key());
+            }
+            return entry;
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /** As {@link #dropIf}, on this node only. */
+    public @Nullable RegionEntry dropLocally(KeyRef id, Predicate<RegionEntry> fits) {
+        ReentrantLock keyLock = shared.keyLocks().of(id);
+        keyLock.lock();
+        try {
+            RegionEntry entry = takeOut(id, fits);
+            if (entry != null) {
+                listener.evicted(entry);
+            }
+            return entry;
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /** Takes out whatever a key has for its coordinator, which holds its stripe. */
+    public @Nullable RegionEntry dropSilently(KeyRef id) {
+        return takeOut(id, present -> true);
+    }
+
+    /** Whether an entry is still here. */
+    public boolean holds(RegionEntry entry) {
+        return store.peek(entry.key()) == entry;
+    }
+
+    /** How many entries there are. */
+    public long size() {
+        return store.size();
+    }
+
+    /** Takes an entry out for its coordinator, which holds its stripe. */
+    public boolean discard(RegionEntry entry) {
+        if (!store.remove(entry)) {
+            return false;
+        }
+        capacity.release(entry);
+        unindex(entry);
+        return true;
+    }
+
+    /** Puts an entry in for its coordinator, which holds its stripe; null if it is too large. */
+    public @Nullable RegionEntry accept(KeyRef id, Payload value, EntryAttributes attributes) {
+        if (!capacity.fits(value.size())) {
+            shared.loads().markStale(id);
+            return null;
+        }
+        RegionEntry entry = place(id.key(), value, attributes);
+        shared.loads().markStale(id);
+        return entry;
+    }
+
+    public ReentrantLock keyLock(KeyRef id) {
+        return shared.keyLocks().of(id);
+    }
+
+    private @Nullable RegionEntry takeOut(KeyRef id, Predicate<RegionEntry> fits) {
+        RegionEntry entry = store.peek(id.key());
+        return entry != null && fits.test(entry) && discard(entry) ? entry : null;
+    }
+
+    @Override
+    public void removed(RegionEntry entry, RemovalReason reason) {
+        if (reason != RemovalReason.REPLACED) {
+            capacity.release(entry);
+            counters.countEviction(reason);
+            shared.recordEviction(entry, reason);
+            listener.evicted(entry);
+        }
+        unindex(entry);
+    }
+
+    private void index(RegionEntry entry) {
+        EntryAttributes attributes = entry.attributes();
+        if (!attributes.isPlain()) {
+            attributes.tags().forEach(tag -> tags.add(tag, entry));
+            attributes.inputs().forEach(input -> shared.dependents().add(input, entry));
+        }
+    }
+
+    private void unindex(RegionEntry entry) {
+        EntryAttributes attributes = entry.attributes();
+        if (!attributes.isPlain()) {
+            attributes.tags().forEach(tag -> tags.remove(tag, entry));
+            attributes.inputs().forEach(input -> shared.dependents().remove(input, entry));
+        }
+    }
+
+    private RegionEntry write(String key, Payload value, EntryAttributes attributes) {
+        capacity.admit(name, key, value.size());
+        return wrote(place(key, value, attributes));
+    }
+
+    private RegionEntry entry(String key, MutableStructure value, EntryAttributes attributes) {
+        long millis = shared.clock().millis();
+        return new RegionEntry(this, key, value, versions.incrementAndGet(), millis, attributes);
+    }
+
+    private RegionEntry wrote(RegionEntry entry) {
+        // Afterwards: a load that begins from now on finds the entry.
+        shared.loads().markStale(name, entry.key());
+        listener.wrote(entry);
+        return entry;
+    }
+
+    private RegionEntry place(String key, Payload value, EntryAttributes attributes) {
+        return place(
+                new RegionEntry(
+                        this,
+                        key,
+                        value,
+                        versions.incrementAndGet(),
+                        shared.clock().millis(),
+                        attributes));
+    }
+
+    private RegionEntry place(RegionEntry entry) {
+        // Before it can be found, so that whoever looks for it by tag or input sees it.
+        index(entry);
+        store.put(entry);
+        if (removed) {
+            discard(entry);
+        }
+        capacity.evictToLimit(store);
+        return entry;
+    }
+
+    @Override
+    public void grew(int counted, int taken) {
+        capacity.grew(counted, taken);
+    }
+
+    /** The bytes of heap that it takes. */
+    public RegionHeap heap() {
+        return capacity.heap();
+    }
+
+    /** Gives heap back, as {@link RegionCapacity#reclaim} says. */
+    long reclaim(long wanted, boolean atLeast) {
+        return capacity.reclaim(store, wanted, atLeast);
+    }
+}

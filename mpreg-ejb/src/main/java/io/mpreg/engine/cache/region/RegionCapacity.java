@@ -1,0 +1,128 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.EntryStore;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.store.RemovalReason;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The bytes that the entries of a region take: within the limit of the region, and of the memory of
+ * the node.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class RegionCapacity {
+
+    /** How many entries at a time give memory back. */
+    private static final int RECLAIM_BATCH = 64;
+
+    private final long maxBytes;
+    private final SharedRegionState shared;
+    private final RegionHeap heap;
+    private final AtomicLong bytes = new AtomicLong();
+    private final ReentrantLock evictionLock = new ReentrantLock();
+
+    RegionCapacity(long maxBytes, SharedRegionState shared) {
+        this.maxBytes = maxBytes;
+        this.shared = shared;
+        this.heap = new RegionHeap(shared.memory());
+    }
+
+    /** The bytes that count against the limit of the region. */
+    long bytes() {
+        return bytes.get();
+    }
+
+    /** The bytes of heap. */
+    RegionHeap heap() {
+        return heap;
+    }
+
+    boolean fits(long size) {
+        return size <= maxBytes && shared.fits(size);
+    }
+
+    /**
+     * Lets a value pass that fits.
+     *
+     * @throws MpregLimitException if it does not
+     */
+    void admit(String region, String key, long size) {
+        if (size > maxBytes) {
+            throw MpregLimitException.of(
+                    "the value of '"
+                            + new KeyRef(region, key)
+                            + "' has "
+                            + size
+                            + " bytes, more than the whole capacity of region '"
+                            + region
+                            + "'",
+                    maxBytes);
+        }
+        shared.admit(size);
+    }
+
+    void grew(int counted, int taken) {
+        if (counted != 0) {
+            bytes.addAndGet(counted);
+        }
+        shared.booked(heap.add(taken));
+    }
+
+    void release(RegionEntry entry) {
+        bytes.addAndGet(-entry.bytes());
+        heap.add(-entry.heap());
+    }
+
+    /** Makes room until the bytes fit. Who comes second leaves it to the first, who looks again. */
+    void evictToLimit(EntryStore store) {
+        boolean more = true;
+        while (more && bytes.get() > maxBytes && evictionLock.tryLock()) {
+            try {
+                while (more && bytes.get() > maxBytes) {
+                    more = evictOne(store);
+                }
+            } finally {
+                evictionLock.unlock();
+            }
+        }
+    }
+
+    private static boolean evictOne(EntryStore store) {
+        for (RegionEntry entry : store.evictionCandidates(1)) {
+            store.evict(entry, RemovalReason.EVICTED);
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * Takes out the entries that would have to go next, to give back heap.
+     *
+     * @param wanted how many bytes
+     * @param atLeast whether it may be more rather than less
+     * @return how many it was
+     */
+    long reclaim(EntryStore store, long wanted, boolean atLeast) {
+        long left = wanted;
+        boolean dropped = true;
+        while (dropped && left > 0) {
+            dropped = false;
+            for (RegionEntry entry : store.evictionCandidates(RECLAIM_BATCH)) {
+                if (left <= 0 || !atLeast && entry.heap() > left) {
+                    dropped = false;
+                    break;
+                }
+                if (store.evict(entry, RemovalReason.RECLAIMED)) {
+                    left -= entry.heap();
+                    dropped = true;
+                }
+            }
+        }
+        heap.trim();
+        return wanted - left;
+    }
+}

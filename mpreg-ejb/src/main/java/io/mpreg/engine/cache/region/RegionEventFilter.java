@@ -1,0 +1,101 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.rpc.EventDependency.Condition;
+import io.mpreg.api.rpc.EventDependency.Operator;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.EventRule;
+import io.mpreg.engine.cache.spi.KeyPattern;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.structure.JsonTrees;
+import io.mpreg.engine.topic.TopicPattern;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which events of a region are published, by the first {@link EventRule} that matches. */
+final class RegionEventFilter {
+
+    private final Set<CacheEvent> events;
+    private final List<Condition> conditions;
+
+    private RegionEventFilter(EventRule rule) {
+        this.events = rule.events();
+        this.conditions = rule.conditions();
+    }
+
+    /** The rule of a region. */
+    static RegionEventFilter of(CacheSettings settings, String region) {
+
+        for (EventRule rule : settings.rules()) {
+            if (KeyPattern.of(rule.regions().value()).matches(region)) {
+                return new RegionEventFilter(rule);
+            }
+        }
+        return new RegionEventFilter(
+                new EventRule(TopicPattern.of("#"), settings.events(), List.of()));
+    }
+
+    boolean publishes(CacheEvent event) {
+        return events.contains(event);
+    }
+
+    /** Whether the fields of an event are as they must be. */
+    boolean fulfilledBy(Map<String, @Nullable Object> body, @Nullable RegionEntry entry) {
+        if (conditions.isEmpty()) {
+            return true;
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(body);
+        if (entry != null) {
+            fields.put("value", JsonTrees.tree(entry.value()));
+            fields.put("bytes", (long) entry.value().size());
+            fields.put("hits", entry.hits());
+        }
+        for (Condition condition : conditions) {
+            if (!fulfils(condition, fields)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean fulfils(Condition condition, Map<String, @Nullable Object> fields) {
+        Object value = fields;
+        boolean there = true;
+        for (String field : condition.field().split("\\.")) {
+            there = value instanceof Map<?, ?> map && map.containsKey(field);
+            if (!there) {
+                break;
+            }
+            value = ((Map<?, ?>) value).get(field);
+        }
+        Object operand = condition.operand();
+        if (condition.operator() == Operator.EXISTS) {
+            return there != Boolean.FALSE.equals(operand);
+        }
+        if (!there) {
+            return false;
+        }
+        if (condition.operator() == Operator.EQUALS) {
+            return JsonTrees.same(value, whole(operand));
+        }
+        int wanted = condition.operator() == Operator.GREATER ? 1 : -1;
+        if (value instanceof Number a && whole(operand) instanceof Number b) {
+            return Integer.signum(JsonTrees.compare(a, b)) == wanted;
+        }
+        return value instanceof String a
+                && operand instanceof String b
+                && Integer.signum(a.compareTo(b)) == wanted;
+    }
+
+    /** Numbers as they stand in a tree. */
+    private static @Nullable Object whole(@Nullable Object operand) {
+        if (operand instanceof Double || operand instanceof Float) {
+            return new BigDecimal(operand.toString());
+        }
+        return operand instanceof Integer number ? (Object) number.longValue() : operand;
+    }
+}

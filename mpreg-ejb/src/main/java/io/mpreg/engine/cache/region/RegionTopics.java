@@ -1,0 +1,93 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.spi.CacheEvent;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.topic.Escape;
+import io.mpreg.engine.topic.Taxonomy;
+import io.mpreg.engine.topic.TopicName;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.EnumMap;
+import java.util.HexFormat;
+import java.util.Map;
+
+/** The topics on which a region tells what happens in it. */
+public final class RegionTopics {
+
+    private static final int MAX_SEGMENT_BYTES = 600;
+
+    private final String segment;
+    private final Map<CacheEvent, CacheTopic> events = new EnumMap<>(CacheEvent.class);
+
+    private final String name;
+    private final CacheTopic writes;
+
+    RegionTopics(String region, RegionSpec.Mode mode) {
+        name = region;
+        segment = segment(region);
+        boolean replicated = mode == RegionSpec.Mode.REPLICATED;
+        writes = new CacheTopic(coordination(replicated ? "replication" : "invalidation"));
+        for (CacheEvent event : CacheEvent.values()) {
+            String topic = "mpreg.cache.events." + segment + '.' + event.word();
+            events.put(event, new CacheTopic(TopicName.of(topic)));
+        }
+    }
+
+    public CacheTopic event(CacheEvent event) {
+        return events.get(event);
+    }
+
+    /** Where writes go that other nodes must learn of. */
+    public CacheTopic writes() {
+        return writes;
+    }
+
+    /** Where nodes tell each other of an operation on the region. */
+    public TopicName coordination(String operation) {
+        return Taxonomy.CACHE_COORDINATION.topic(operation, name);
+    }
+
+    /** The same of a region that this node need not have. */
+    public static TopicName coordination(String operation, String region) {
+        return Taxonomy.CACHE_COORDINATION.topic(operation, region);
+    }
+
+    public TopicName analytics(String metric) {
+        return Taxonomy.CACHE_ANALYTICS.topic(metric, name);
+    }
+
+    public TopicName invalidation(String key) {
+        return invalidation(segment, key);
+    }
+
+    /** The topic of an invalidation in a region that this node does not have. */
+    public static TopicName invalidation(KeyRef id) {
+        return invalidation(segment(id.region()), id.key());
+    }
+
+    private static TopicName invalidation(String region, String key) {
+        return TopicName.of("mpreg.cache.invalidation." + region + '.' + segment(key));
+    }
+
+    /**
+     * A text as one segment of a topic: what the grammar does not allow is percent-escaped. A text
+     * that is too long for a topic when escaped is stood for by its digest.
+     */
+    public static String segment(String text) {
+        String escaped = Escape.segment(text);
+        return escaped.getBytes(StandardCharsets.UTF_8).length <= MAX_SEGMENT_BYTES
+                ? escaped
+                : "%sha256=" + digest(text);
+    }
+
+    private static String digest(String text) {
+        try {
+            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            return HexFormat.of().formatHex(sha.digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.store.EntryStores;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The regions of a node, by name.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class Regions {
+
+    private static final long REMOVAL_GRACE_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final CacheSettings settings;
+    private final SharedRegionState shared;
+    private final Function<Region, CacheCluster.RegionListener> coordination;
+    private final ConcurrentHashMap<String, Region> regions = new ConcurrentHashMap<>();
+    private final Map<String, Long> removed = new HashMap<>();
+    private long formerUses;
+    private boolean closed;
+
+    public Regions(
+            CacheSettings settings,
+            SharedRegionState shared,
+            Function<Region, CacheCluster.RegionListener> coordination) {
+        this.settings = settings;
+        this.shared = shared;
+        this.coordination = coordination;
+    }
+
+    public @Nullable Region find(String name) {
+        return regions.get(name);
+    }
+
+    /** The region of that name, with default settings if it is new. */
+    public Region obtain(String name) {
+        Region present = regions.get(name);
+        return present != null ? present : obtain(name, RegionSpec.defaults());
+    }
+
+    /** Makes a region; false if it is there already. */
+    public synchronized boolean create(String name, RegionSpec spec) {
+        if (regions.containsKey(name)) {
+            return false;
+        }
+        obtain(name, spec);
+        return true;
+    }
+
+    private synchronized Region obtain(String name, RegionSpec spec) {
+        Region present = regions.get(name);
+        if (present != null) {
+            return present;
+        }
+        EntryStores.check(spec);
+        if (regions.size() >= settings.maxRegions()) {
+            throw MpregLimitException.of(
+                    "region '"
+                            + name
+                            + "' cannot be made: the node holds "
+                            + regions.size()
+                            + " regions, which is its limit (mpreg.cache.max-regions); remove those"
+                            + " that are not needed",
+                    settings.maxRegions());
+        }
+        Region region = new Region(name, spec, settings, shared, coordination);
+        regions.put(name, region);
+        if (closed) {
+            region.close();
+        }
+        return region;
+    }
+
+    /** Takes a region out; null if there is none. */
+    public synchronized @Nullable Region remove(String name) {
+        long now = shared.clock().nanos();
+        removed.values().removeIf(since -> now - since > REMOVAL_GRACE_NANOS);
+        removed.put(name, now);
+        Region region = regions.remove(name);
+        if (region != null) {
+            region.remove();
+            formerUses += uses(region);
+        }
+        return region;
+    }
+
+    /**
+     * Whether a region was removed so lately that other nodes may not know of it, and what they
+     * tell must not bring it back.
+     */
+    public synchronized boolean wasRemoved(String name) {
+        Long since = removed.get(name);
+        return since != null && shared.clock().nanos() - since <= REMOVAL_GRACE_NANOS;
+    }
+
+    /**
+     * Takes out entries until they have given back that much heap: of each region according to what
+     * it takes, and what is too little for an entry of a small one of the larger ones.
+     */
+    public void reclaim(long bytes) {
+        if (bytes <= 0) {
+            return;
+        }
+        record Share(Region region, long held) {}
+        List<Share> shares = new ArrayList<>();
+        regions.values().forEach(region -> shares.add(new Share(region, region.heap().held())));
+        shares.sort(Comparator.comparingLong(Share::held));
+        double all = shares.stream().mapToLong(Share::held).sum();
+        long left = bytes;
+        for (int i = 0; i < shares.size() && left > 0; i++) {
+            Share share = shares.get(i);
+            boolean last = i == shares.size() - 1;
+            long part = last ? left : (long) (left * (share.held() / Math.max(1, all)));
+            left -= share.region().reclaim(part, last);
+            all -= share.held();
+        }
+    }
+
+    public Collection<Region> all() {
+        return regions.values();
+    }
+
+    /** How often something was read, whether or not it was there, or written by a caller. */
+    public synchronized long uses() {
+        long sum = formerUses;
+        for (Region region : regions.values()) {
+            sum += uses(region);
+        }
+        return sum;
+    }
+
+    private static long uses(Region region) {
+        AccessCounters counts = region.counters().uses;
+        return counts.hits() + counts.misses() + counts.writes();
+    }
+
+    public synchronized void close() {
+        closed = true;
+        formerUses = uses();
+        regions.values().forEach(Region::close);
+        regions.clear();
+    }
+}

@@ -1,0 +1,278 @@
+package io.mpreg.engine.cache.store;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Policy.Eviction;
+import com.github.benmanes.caffeine.cache.Policy.FixedExpiration;
+import com.github.benmanes.caffeine.cache.RemovalCause;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store that keeps the entries of most use by frequency and recency (W-TinyLFU). What has to make
+ * room does so on the node's workers soon after, one task at a time, and at once when the store is
+ * settled.
+ *
+ * <p>Caffeine looks after the number of entries and after those that nobody uses. Deadlines are
+ * looked after here, so that reading an entry without one asks no clock. What is used most is found
+ * without Caffeine, which learns of every sixteenth use of it; not in a store whose entries end
+ * when nobody uses them.
+ */
+final class CaffeineStore implements EntryStore {
+
+    /** How many entries may be added before it makes room. */
+    private static final int MAX_DEFERRED_ADDITIONS = 32;
+
+    /** How many seats are looked through for one that has an entry. */
+    private static final int MAX_VACATED_SLOTS = 64;
+
+    private final Cache<String, EntrySlot> cache;
+    private final ConcurrentMap<String, EntrySlot> slots;
+    private final Listener listener;
+    private final Eviction<String, EntrySlot> eviction;
+    private final Optional<FixedExpiration<String, EntrySlot>> idle;
+    private final HotSlots hotSlots = new HotSlots();
+    private final ExpiryQueue deadlines;
+    private final Clock clock;
+    private final MaintenanceExecutor maintain;
+    private int added;
+
+    CaffeineStore(Clock clock, long maxEntries, EntryLifetime lifetime, Listener listener) {
+        this.clock = clock;
+        this.listener = listener;
+        this.deadlines = new ExpiryQueue();
+        this.maintain = new MaintenanceExecutor(clock);
+        Caffeine<Object, Object> builder =
+                Caffeine.newBuilder().maximumSize(maxEntries).executor(maintain);
+        if (lifetime.idles()) {
+            builder.ticker(clock::nanos).expireAfterAccess(Duration.ofNanos(lifetime.idle()));
+        }
+        cache =
+                builder.evictionListener(
+                                (String key, EntrySlot slot, RemovalCause cause) ->
+                                        evicted(slot, cause))
+                        .build();
+        slots = cache.asMap();
+        eviction = cache.policy().eviction().orElseThrow();
+        idle = cache.policy().expireAfterAccess();
+    }
+
+    @Override
+    public @Nullable Payload readHot(String key) {
+        EntrySlot slot = hotSlots.find(key);
+        return slot == null ? null : slot.readHot();
+    }
+
+    @Override
+    public @Nullable RegionEntry read(String key) {
+        EntrySlot slot = access(key);
+        return slot == null ? null : unlessExpired(slot.entry());
+    }
+
+    /** The seat of a key, which counts as a use of it. */
+    private @Nullable EntrySlot access(String key) {
+        EntrySlot known = hotSlots.find(key);
+        if (known != null && known.isQuiet()) {
+            known.use();
+            return known;
+        }
+        EntrySlot slot = cache.getIfPresent(key);
+        if (slot != null) {
+            slot.use();
+            if (idle.isEmpty() && hotSlots.wants(slot)) {
+                hotSlots.add(slot, cache.estimatedSize());
+            }
+        }
+        return slot;
+    }
+
+    @Override
+    public @Nullable RegionEntry peek(String key) {
+        EntrySlot slot = slot(key);
+        return slot == null ? null : unlessExpired(slot.entry());
+    }
+
+    /** The seat of a key, without using it. */
+    private @Nullable EntrySlot slot(String key) {
+        EntrySlot slot = hotSlots.find(key);
+        return slot != null && slot.entry() != null
+                ? slot
+                : cache.policy().getIfPresentQuietly(key);
+    }
+
+    @Override
+    public long hits(RegionEntry entry) {
+        EntrySlot slot = slot(entry.key());
+        return slot != null && slot.entry() == entry ? slot.hits() : entry.hits();
+    }
+
+    private @Nullable RegionEntry unlessExpired(@Nullable RegionEntry entry) {
+        if (entry != null && entry.expires() && isExpired(entry, clock.nanos())) {
+            expire(entry);
+            return null;
+        }
+        return entry;
+    }
+
+    private static boolean isExpired(RegionEntry entry, long now) {
+        return entry.attributes().deadline() - now <= 0;
+    }
+
+    private void notifyRemoved(RegionEntry entry, RemovalReason reason) {
+        deadlines.remove(entry);
+        listener.removed(entry, reason);
+    }
+
+    private void evicted(@Nullable EntrySlot slot, RemovalCause cause) {
+        RegionEntry entry = slot == null ? null : slot.vacate();
+        if (entry != null) {
+            hotSlots.remove(slot);
+            notifyRemoved(
+                    entry,
+                    cause == RemovalCause.EXPIRED ? RemovalReason.EXPIRED : RemovalReason.EVICTED);
+        }
+    }
+
+    private void expire(RegionEntry entry) {
+        if (vacate(entry)) {
+            notifyRemoved(entry, RemovalReason.EXPIRED);
+        }
+    }
+
+    private boolean vacate(RegionEntry entry) {
+        EntrySlot slot = slot(entry.key());
+        if (slot == null || !slot.vacate(entry)) {
+            return false;
+        }
+        hotSlots.remove(slot);
+        slots.remove(entry.key(), slot);
+        return true;
+    }
+
+    private void expire() {
+        RegionEntry first = deadlines.first();
+        if (first == null) {
+            return;
+        }
+        long now = clock.nanos();
+        while (first != null && isExpired(first, now)) {
+            // Gone already if it was replaced at the same moment.
+            deadlines.remove(first);
+            expire(first);
+            first = deadlines.first();
+        }
+    }
+
+    @Override
+    public void put(RegionEntry entry) {
+        expire();
+        if (entry.expires()) {
+            deadlines.add(entry);
+        }
+        int bytes = entry.bytes();
+        int heap = entry.heap();
+        EntrySlot slot = access(entry.key());
+        if (slot != null) {
+            boolean plain = slot.isPlain();
+            int grown = bytes - slot.bytes();
+            int more = heap - slot.heap();
+            RegionEntry former = slot.replace(entry, bytes, heap);
+            if (former != null) {
+                if (!plain) {
+                    notifyRemoved(former, RemovalReason.REPLACED);
+                }
+                listener.grew(grown, more);
+                return;
+            }
+        }
+        slots.put(entry.key(), new EntrySlot(entry, bytes, heap));
+        if (++added > MAX_DEFERRED_ADDITIONS) {
+            // Perhaps some more, if others add at the same moment.
+            added = 0;
+            maintain.catchUp();
+        }
+        listener.grew(bytes, heap);
+    }
+
+    @Override
+    public void maintain() {
+        maintain.catchUp();
+    }
+
+    @Override
+    public boolean remove(RegionEntry entry) {
+        if (!vacate(entry)) {
+            return false;
+        }
+        deadlines.remove(entry);
+        return true;
+    }
+
+    @Override
+    public boolean evict(RegionEntry entry, RemovalReason reason) {
+        if (!vacate(entry)) {
+            return false;
+        }
+        notifyRemoved(entry, reason);
+        return true;
+    }
+
+    @Override
+    public Iterable<RegionEntry> entries() {
+        expire();
+        return () ->
+                slots.values().stream().map(EntrySlot::entry).filter(Objects::nonNull).iterator();
+    }
+
+    @Override
+    public Collection<RegionEntry> evictionCandidates(int count) {
+        List<RegionEntry> next = entries(eviction.coldest(count));
+        // Those may be about to go already.
+        return next.isEmpty() ? entries(eviction.coldest(count + MAX_VACATED_SLOTS)) : next;
+    }
+
+    private static List<RegionEntry> entries(Map<String, EntrySlot> coldest) {
+        return coldest.values().stream().map(EntrySlot::entry).filter(Objects::nonNull).toList();
+    }
+
+    @Override
+    public Optional<Duration> timeLeft(RegionEntry entry) {
+        Optional<Duration> own =
+                entry.attributes().expires()
+                        ? Optional.of(Duration.ofNanos(entry.attributes().lifeAt(clock.nanos())))
+                        : Optional.empty();
+        Optional<Duration> unused =
+                idle.flatMap(
+                        expiration ->
+                                expiration
+                                        .ageOf(entry.key())
+                                        .map(age -> expiration.getExpiresAfter().minus(age)));
+        return own.isPresent() && unused.isPresent()
+                ? Optional.of(own.get().compareTo(unused.get()) < 0 ? own.get() : unused.get())
+                : own.or(() -> unused);
+    }
+
+    @Override
+    public void cleanUp() {
+        expire();
+        cache.cleanUp();
+    }
+
+    @Override
+    public void close() {
+        hotSlots.close();
+    }
+
+    @Override
+    public long size() {
+        return cache.estimatedSize();
+    }
+}

@@ -1,0 +1,49 @@
+package io.mpreg.engine.cache.structure;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cache.StructureType;
+import org.jspecify.annotations.Nullable;
+
+/** A number: every operation yields it as it is afterwards. Its size is 1, or 0 without entry. */
+final class CounterStructure implements Structure {
+
+    @Override
+    public StructureOutcome apply(
+            @Nullable Object tree, String operation, StructureArguments arguments) {
+        Number value = value(tree);
+        switch (operation) {
+            case "increment":
+                return wrote(sum(value, arguments.number("by", 1)));
+            case "decrement":
+                return wrote(sum(value, JsonTrees.negated(arguments.number("by", 1))));
+            case "set":
+                return wrote(arguments.number("value"));
+            case "get":
+                return new StructureOutcome(value, tree == null ? 0 : 1, false, value, 0);
+            case "reset":
+                return wrote(0L);
+            default:
+                throw Structure.unknown(
+                        StructureType.COUNTER, operation, "increment, decrement, set, get, reset");
+        }
+    }
+
+    private static StructureOutcome wrote(Number value) {
+        return new StructureOutcome(value, 1, true, value, 0);
+    }
+
+    private static Number sum(Number value, Number by) {
+        return JsonTrees.sum(value, by)
+                .orElseThrow(() -> MpregRequestException.field("by", "the sum is out of range"));
+    }
+
+    private static Number value(@Nullable Object tree) {
+        if (tree == null) {
+            return 0L;
+        }
+        if (tree instanceof Number number) {
+            return number;
+        }
+        throw Structure.wrongType(StructureType.COUNTER);
+    }
+}

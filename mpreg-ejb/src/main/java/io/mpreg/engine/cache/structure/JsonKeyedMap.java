@@ -1,0 +1,82 @@
+package io.mpreg.engine.cache.structure;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values of JSON of which no two are the same, by {@link JsonTrees#same}, each found by its hash;
+ * with something that belongs to it. <b>Not</b> safe for use by several threads.
+ */
+final class JsonKeyedMap<V> {
+
+    private static final Object NULL = new Object();
+
+    private final Map<Object, V> byForm = new LinkedHashMap<>();
+
+    /** What belongs to a value; null if the value is not there. */
+    @Nullable V get(@Nullable Object value) {
+        return byForm.get(canonical(value));
+    }
+
+    /**
+     * Adds a value behind the others, or in the place of the same one; returns what belonged to
+     * that.
+     */
+    @Nullable V put(@Nullable Object value, V belonging) {
+        return byForm.put(canonical(value), belonging);
+    }
+
+    @Nullable V remove(@Nullable Object value) {
+        return byForm.remove(canonical(value));
+    }
+
+    void clear() {
+        byForm.clear();
+    }
+
+    int size() {
+        return byForm.size();
+    }
+
+    /** What belongs to the values, in the order in which they were added. */
+    Iterable<V> all() {
+        return byForm.values();
+    }
+
+    /** Equal for values that are the same. */
+    private static Object canonical(@Nullable Object value) {
+        if (value == null) {
+            return NULL;
+        }
+        if (value instanceof Number number && !(value instanceof Long)) {
+            return number(JsonTrees.decimal(number));
+        }
+        if (value instanceof List<?> list) {
+            List<Object> forms = new ArrayList<>(list.size());
+            list.forEach(item -> forms.add(canonical(item)));
+            return forms;
+        }
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> forms = new HashMap<>();
+            map.forEach((field, item) -> forms.put(field, canonical(item)));
+            return forms;
+        }
+        return value;
+    }
+
+    private static Object number(BigDecimal number) {
+        BigDecimal stripped = number.stripTrailingZeros();
+        // Whole ones may be the same as a Long.
+        if (stripped.scale() > 0 || (long) stripped.precision() - stripped.scale() > 19) {
+            return stripped;
+        }
+        BigInteger whole = stripped.toBigInteger();
+        return whole.bitLength() < Long.SIZE ? (Object) whole.longValue() : stripped;
+    }
+}

@@ -1,0 +1,86 @@
+package io.mpreg.engine.cache.structure;
+
+import io.mpreg.api.cache.StructureType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Values of which no two are the same, in the order in which they were added: a JSON array. */
+final class SetStructure implements Structure {
+
+    /** A member as it was added; null is one, too. */
+    private record Member(@Nullable Object value) {}
+
+    @Override
+    public Object state(@Nullable Object tree) {
+        JsonKeyedMap<Member> members = new JsonKeyedMap<>();
+        for (Object value : Structure.list(tree, StructureType.SET)) {
+            if (members.get(value) == null) {
+                members.put(value, new Member(value));
+            }
+        }
+        return members;
+    }
+
+    @Override
+    public Object tree(@Nullable Object state) {
+        return values(members(state));
+    }
+
+    @Override
+    public StructureOutcome apply(
+            @Nullable Object state, String operation, StructureArguments arguments) {
+        JsonKeyedMap<Member> members = members(state);
+        switch (operation) {
+            case "add":
+                return add(members, arguments.value("value"));
+            case "remove":
+                Member gone = members.remove(arguments.value("value"));
+                return new StructureOutcome(
+                        gone != null,
+                        members.size(),
+                        gone != null,
+                        members,
+                        gone == null ? 0 : -JsonTrees.sizeOf(gone.value()));
+            case "contains":
+                return read(members.get(arguments.value("value")) != null, members);
+            case "members":
+                return read(values(members), members);
+            case "size":
+                return read((long) members.size(), members);
+            case "clear":
+                long count = members.size();
+                members.clear();
+                return new StructureOutcome(count, 0, count > 0, members, Integer.MIN_VALUE / 2);
+            default:
+                throw Structure.unknown(
+                        StructureType.SET,
+                        operation,
+                        "add, remove, contains, members, size, clear");
+        }
+    }
+
+    private static StructureOutcome add(JsonKeyedMap<Member> members, @Nullable Object value) {
+        boolean fresh = members.get(value) == null;
+        if (fresh) {
+            members.put(value, new Member(value));
+        }
+        return new StructureOutcome(
+                fresh, members.size(), fresh, members, fresh ? JsonTrees.sizeOf(value) : 0);
+    }
+
+    private static StructureOutcome read(@Nullable Object result, JsonKeyedMap<Member> members) {
+        return new StructureOutcome(result, members.size(), false, members, 0);
+    }
+
+    private static List<@Nullable Object> values(JsonKeyedMap<Member> members) {
+        List<@Nullable Object> values = new ArrayList<>(members.size());
+        members.all().forEach(member -> values.add(member.value()));
+        return values;
+    }
+
+    @SuppressWarnings("unchecked") // made by state
+    private static JsonKeyedMap<Member> members(@Nullable Object state) {
+        return (JsonKeyedMap<Member>) state;
+    }
+}

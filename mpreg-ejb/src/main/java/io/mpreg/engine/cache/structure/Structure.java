@@ -1,0 +1,112 @@
+package io.mpreg.engine.cache.structure;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cache.StructureType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A kind of data structure. It works on a state of its own, which it may change, and only after
+ * everything has been checked: an operation that fails changes nothing.
+ */
+interface Structure {
+
+    /**
+     * Carries out an operation.
+     *
+     * @param state the structure
+     * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} for an unknown operation or a
+     *     missing argument; {@link ErrorCode#CONFLICT} if the tree is something else
+     */
+    StructureOutcome apply(@Nullable Object state, String operation, StructureArguments arguments);
+
+    /**
+     * The state of a structure that is a JSON tree.
+     *
+     * @param tree null for one that is not there
+     * @throws MpregRequestException {@link ErrorCode#CONFLICT} if the tree is something else
+     */
+    default @Nullable Object state(@Nullable Object tree) {
+        return tree;
+    }
+
+    /** The JSON tree of a state, which must not be changed. */
+    default @Nullable Object tree(@Nullable Object state) {
+        return state;
+    }
+
+    static Structure of(StructureType type) {
+        return switch (type) {
+            case SET -> new SetStructure();
+            case LIST -> new ListStructure();
+            case MAP -> new MapStructure();
+            case COUNTER -> new CounterStructure();
+            case SORTED_SET -> new SortedSetStructure();
+            case QUEUE -> new DequeStructure(StructureType.QUEUE);
+            case STACK -> new DequeStructure(StructureType.STACK);
+        };
+    }
+
+    /** The tree as a list; a missing one is empty. */
+    @SuppressWarnings("unchecked") // a parsed array holds whatever JSON holds
+    static List<@Nullable Object> list(@Nullable Object tree, StructureType type) {
+        if (tree == null) {
+            return new ArrayList<>();
+        }
+        if (tree instanceof List<?> list) {
+            return (List<@Nullable Object>) list;
+        }
+        throw wrongType(type);
+    }
+
+    static MpregException wrongType(StructureType type) {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "the entry is something else than a " + type,
+                Map.of("type", type.name()));
+    }
+
+    static MpregException unknown(StructureType type, String operation, String known) {
+        return MpregRequestException.field(
+                "operation",
+                "a " + type + " has no operation '" + operation + "'; it has " + known);
+    }
+
+    /** What an operation yields that only reads. */
+    static StructureOutcome read(@Nullable Object result, List<?> tree) {
+        return new StructureOutcome(result, tree.size(), false, tree, 0);
+    }
+
+    /** What an operation yields that writes. */
+    static StructureOutcome wrote(@Nullable Object result, List<?> tree, int grown) {
+        return new StructureOutcome(result, tree.size(), true, tree, grown);
+    }
+
+    /** What an operation yields that takes an element out. */
+    static StructureOutcome took(@Nullable Object element, List<?> tree) {
+        return wrote(element, tree, -JsonTrees.sizeOf(element));
+    }
+
+    /** Empties a list; yields how many elements went. */
+    static StructureOutcome clear(List<?> items) {
+        int count = items.size();
+        items.clear();
+        return new StructureOutcome((long) count, 0, count > 0, items, Integer.MIN_VALUE / 2);
+    }
+
+    /** The part of a list between two positions, of which negative ones count from the end. */
+    static <T extends @Nullable Object> List<T> slice(List<T> items, StructureArguments arguments) {
+        int from = position(arguments.index("from", 0), items.size());
+        int to = position(arguments.index("to", items.size()), items.size());
+        return from >= to ? List.of() : new ArrayList<>(items.subList(from, to));
+    }
+
+    private static int position(int index, int size) {
+        int fromStart = index < 0 ? index + size : index;
+        return Math.max(0, Math.min(size, fromStart));
+    }
+}
