@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.CacheSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.node.CachedResults;
 import io.mpreg.engine.rpc.RpcFixture;

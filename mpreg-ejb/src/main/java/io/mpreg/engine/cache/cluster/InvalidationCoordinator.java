@@ -28,7 +28,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     private final PeerOutbox outbox;
     private final InvalidationCascade cascade;
     private final Object order = new Object();
-    private final Map<String, Long> digestReceived = new HashMap<>();
+    private final Map<String, Long> lastReceived = new HashMap<>();
     private long sent;
 
     /** Whether something happened that no other node was there to be told of. */
@@ -130,19 +130,19 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public void tick() {
         synchronized (order) {
             // Who comes back has told more than the 0 that is known of it then.
-            digestReceived.keySet().retainAll(outbox.others());
+            lastReceived.keySet().retainAll(outbox.others());
         }
     }
 
     private boolean missed(String from, long sequence) {
         synchronized (order) {
-            return sequence > digestReceived.getOrDefault(from, 0L);
+            return sequence > lastReceived.getOrDefault(from, 0L);
         }
     }
 
     private void arrived(String from, long sequence) {
         synchronized (order) {
-            digestReceived.merge(from, sequence, Math::max);
+            lastReceived.merge(from, sequence, Math::max);
         }
     }
 
@@ -170,7 +170,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public VectorClock held() {
         Map<String, Long> known = new HashMap<>();
         synchronized (order) {
-            known.putAll(digestReceived);
+            known.putAll(lastReceived);
             countUnsent();
             known.put(outbox.self(), sent);
         }

@@ -12,8 +12,11 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
+import io.mpreg.wire.Payloads;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +111,10 @@ final class Replica {
         }
         if (siblings.conflict()) {
             region.counters().countConflict();
-            events.conflict(region, record.key(), siblings.records());
+            events.conflict(
+                    region,
+                    record.key(),
+                    siblings.records().stream().map(Replica::describe).toList());
         }
     }
 
@@ -170,5 +176,16 @@ final class Replica {
         } finally {
             keyLock.unlock();
         }
+    }
+
+    private static Map<String, @Nullable Object> describe(WriteRecord record) {
+        Map<String, @Nullable Object> value = new LinkedHashMap<>();
+        value.put("node", record.stamp().owner());
+        value.put("writtenAt", record.stamp().millis());
+        value.put("quality", record.stamp().quality());
+        value.put("present", record.isLive());
+        WriteContent content = record.content();
+        value.put("value", content == null ? null : Payloads.toFrame(content.value()));
+        return value;
     }
 }

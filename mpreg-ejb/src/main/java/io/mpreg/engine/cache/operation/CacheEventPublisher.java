@@ -6,8 +6,6 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.RegionSpec;
-import io.mpreg.engine.cache.cluster.protocol.WriteContent;
-import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.region.CacheTopic;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionTopics;
@@ -98,7 +96,7 @@ public final class CacheEventPublisher {
     }
 
     /** Nodes wrote a key without knowing of each other. */
-    public void conflict(Region region, String key, List<WriteRecord> records) {
+    public void conflict(Region region, String key, List<?> values) {
         KeyRef id = new KeyRef(region.name(), key);
         ChangeCause cause = ChangeCause.current();
         recordEvent("cache.conflict", id, cause);
@@ -109,20 +107,9 @@ public final class CacheEventPublisher {
         TopicName topic = region.topics().event(CacheEvent.CONFLICT).topic();
         if (router.reachesAnyone(topic, MessageKind.CACHE)) {
             Map<String, @Nullable Object> body = body("conflict", id, null);
-            body.put("values", records.stream().map(CacheEventPublisher::value).toList());
+            body.put("values", values);
             send(topic, id, body, CacheMessageClass.MONITORING, cause);
         }
-    }
-
-    private static Map<String, @Nullable Object> value(WriteRecord record) {
-        Map<String, @Nullable Object> value = new LinkedHashMap<>();
-        value.put("node", record.stamp().owner());
-        value.put("writtenAt", record.stamp().millis());
-        value.put("quality", record.stamp().quality());
-        value.put("present", record.isLive());
-        WriteContent content = record.content();
-        value.put("value", content == null ? null : Payloads.toFrame(content.value()));
-        return value;
     }
 
     void removed(RegionEntry entry, ChangeCause cause) {
