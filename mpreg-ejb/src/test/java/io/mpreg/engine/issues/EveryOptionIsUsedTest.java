@@ -10,11 +10,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
@@ -52,12 +55,25 @@ class EveryOptionIsUsedTest {
                                 Command.class,
                                 EventDependency.class,
                                 RegionSpec.class,
-                                PutOptions.class)
+                                PutOptions.class,
+                                Refusal.class,
+                                RoutePolicy.class)
                         .flatMap(type -> Stream.of(type.getRecordComponents()))
                         .filter(component -> !isReadByAnEngine(component))
                         .map(c -> c.getDeclaringRecord().getSimpleName() + "." + c.getName())
                         .toList();
         assertEquals(List.of(), unread);
+    }
+
+    @Test
+    void eachOptionOfAWarmUpIsReadOutsideItsRecord() {
+        JavaClass options = MAIN.get(WarmOptions.class);
+        for (RecordComponent component : WarmOptions.class.getRecordComponents()) {
+            assertFalse(
+                    options.getMethod(component.getName()).getAccessesToSelf().stream()
+                            .allMatch(access -> access.getOriginOwner().equals(options)),
+                    component.getName());
+        }
     }
 
     private static boolean isReadByAnEngine(RecordComponent component) {

@@ -71,6 +71,15 @@ public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patie
         return new ApplicationSettings(remote, patience);
     }
 
+    /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
+    public List<String> keysWithoutEffect(Function<String, Optional<String>> source) {
+        Parser parser = new Parser(source);
+        return KEYS.keys().stream()
+                .filter(key -> remote.isEmpty() && !key.equals(PATIENCE))
+                .filter(key -> parser.text(key).isPresent())
+                .toList();
+    }
+
     /** Returns one error for each key whose value has an expression that cannot be expanded. */
     public static List<MpregConfigException> unexpanded(Function<String, Optional<String>> source) {
         List<MpregConfigException> refusals = new ArrayList<>();

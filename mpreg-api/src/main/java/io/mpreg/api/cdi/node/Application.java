@@ -39,6 +39,13 @@ public record Application(
         ClassLoader loader = contextLoader();
         Configuration configuration = Configuration.of(loader);
         ApplicationSettings settings = ApplicationSettings.read(configuration);
+        for (String key : settings.keysWithoutEffect(configuration)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has no effect without {1}",
+                    key,
+                    ApplicationSettings.URL);
+        }
         ApplicationSettings.KEYS
                 .unknown(configuration.names())
                 .forEach(key -> LOG.log(System.Logger.Level.WARNING, "{0}", key));

@@ -111,4 +111,16 @@ class ApplicationSettingsTest {
         assertThat(DurationText.parse("10")).isEmpty();
         assertThat(DurationText.parse("999999999999d")).isEmpty();
     }
+
+    @Test
+    void keysOfARemoteConnectionAreNamedWhenThereIsNoUrl() {
+        Map<String, String> local =
+                Map.of(ApplicationSettings.TIMEOUT, "5s", ApplicationSettings.PATIENCE, "1s");
+        Map<String, String> remote =
+                Map.of(ApplicationSettings.TIMEOUT, "5s", ApplicationSettings.URL, "ws://a/ws");
+        assertThat(read(local).keysWithoutEffect(key -> Optional.ofNullable(local.get(key))))
+                .containsExactly(ApplicationSettings.TIMEOUT);
+        assertThat(read(remote).keysWithoutEffect(key -> Optional.ofNullable(remote.get(key))))
+                .isEmpty();
+    }
 }
