@@ -7,7 +7,7 @@ import io.mpreg.engine.journal.log.AppendLog;
 import io.mpreg.engine.journal.log.JournalCounters;
 import io.mpreg.engine.journal.log.JournalReader;
 import io.mpreg.engine.journal.log.JournalWriter;
-import io.mpreg.engine.journal.log.Parts;
+import io.mpreg.engine.journal.log.NewRecord;
 import io.mpreg.engine.journal.log.ReserveUse;
 import io.mpreg.engine.journal.maintenance.Keeper;
 import io.mpreg.engine.journal.recovery.Recovery;
@@ -172,7 +172,8 @@ public final class Journal implements AutoCloseable {
      * @throws io.mpreg.api.MpregUnavailableException if the journal is closed
      */
     public long append(int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
-        return log.add(new Parts.Data(type, header, body), ReserveUse.RECORD, level, done, true);
+        return log.add(
+                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, done, true);
     }
 
     /**
@@ -183,7 +184,7 @@ public final class Journal implements AutoCloseable {
     public void appendAndDrive(
             int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
         log.addWithoutWake(
-                new Parts.Data(type, header, body), ReserveUse.RECORD, level, done, true);
+                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, done, true);
         if (!writer.round(false)) {
             log.wakeWriter();
         }
@@ -192,7 +193,8 @@ public final class Journal implements AutoCloseable {
     /** Like {@link #append}, but refuses at once instead of waiting. */
     public long tryAppend(
             int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
-        return log.add(new Parts.Data(type, header, body), ReserveUse.RECORD, level, done, false);
+        return log.add(
+                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, done, false);
     }
 
     /**
@@ -200,7 +202,8 @@ public final class Journal implements AutoCloseable {
      * a part of the reserve, so that records are worked off when the journal is full.
      */
     public long tryNote(int type, byte[] header, SyncLevel level, AppendListener done) {
-        return log.add(new Parts.Data(type, header, NOTHING), ReserveUse.MOVE, level, done, false);
+        return log.add(
+                new NewRecord.Data(type, header, NOTHING), ReserveUse.MOVE, level, done, false);
     }
 
     /**
@@ -293,7 +296,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** The number of the segment of a position, for messages. */
+    /** Returns the segment number of a position, for messages. */
     public static long segment(long position) {
         return RecordFormat.segment(position);
     }

@@ -108,7 +108,7 @@ public final class JournalCommand {
                 out.printf(
                         "%s  %,d bytes, records %,d, of them live %,d%n",
                         segment.name(),
-                        segment.written - SegmentHeader.BYTES,
+                        segment.written() - SegmentHeader.BYTES,
                         segment.records(),
                         segment.liveRecords());
             }

@@ -9,6 +9,7 @@ import io.mpreg.engine.route.RouteSelection.Query;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.engine.topic.TopicTable;
 import io.mpreg.engine.topic.table.TrieTable;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class UnifiedRouter implements Router {
     private final NodeInfo node;
     private final RouterSettings settings;
     private final Clock clock;
-    private final TrieTable<Entry> table = new TrieTable<>();
+    private final TopicTable<Entry> table = new TrieTable<>();
     private final LatencyEstimates estimates = new LatencyEstimates();
     private final RouteMeters meters = new RouteMeters();
     private final RouteCache cache;

@@ -1,6 +1,5 @@
 package io.mpreg.engine.topic;
 
-import io.mpreg.engine.topic.table.SlotTable;
 import java.util.SplittableRandom;
 
 /**
@@ -39,6 +38,13 @@ public final class SegmentKeys {
 
     private SegmentKeys() {}
 
+    /** Mixes a key over all 64 bits. */
+    public static long hash(long key) {
+        long h = key * 0x9E3779B97F4A7C15L;
+        h = (h ^ h >>> 32) * 0xD6E8FEB86659FD93L;
+        return h ^ h >>> 32;
+    }
+
     /**
      * The keys of a text's segments, which the array must have room for.
      *
@@ -64,7 +70,7 @@ public final class SegmentKeys {
                 continue;
             }
             if (size == PACKED) {
-                hash = words++ == 0 ? word : SlotTable.hash(hash ^ word);
+                hash = words++ == 0 ? word : hash(hash ^ word);
                 size = 0;
                 word = 0;
             }
@@ -81,11 +87,11 @@ public final class SegmentKeys {
         if (words == 1 && plain != 0) {
             return NEGATIVE | hash + mask(word);
         }
-        return NEGATIVE | SlotTable.hash(hash ^ word ^ SEED);
+        return NEGATIVE | hash(hash ^ word ^ SEED);
     }
 
     private static long mask(long second) {
-        return SlotTable.hash(second ^ SEED);
+        return hash(second ^ SEED);
     }
 
     private static int digit(int c) {
@@ -107,27 +113,5 @@ public final class SegmentKeys {
             word = i < from + PACKED ? 0 : word * RADIX + digit;
         }
         return word;
-    }
-
-    /** Writes the characters of a segment that its keys identify. */
-    public static void append(long key, long second, StringBuilder to) {
-        if (key > 0) {
-            unpack(key, to);
-        } else {
-            unpack(key - mask(second) & ~NEGATIVE, to);
-            unpack(second, to);
-        }
-    }
-
-    private static void unpack(long word, StringBuilder to) {
-        int at = to.length();
-        for (long rest = word; rest != 0; rest /= RADIX) {
-            to.append(PLAIN.charAt((int) (rest % RADIX) - 1));
-        }
-        for (int end = to.length() - 1; at < end; at++, end--) {
-            char c = to.charAt(at);
-            to.setCharAt(at, to.charAt(end));
-            to.setCharAt(end, c);
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.mpreg.engine.topic;
 
-import io.mpreg.engine.topic.table.SlotTable;
 import io.mpreg.wire.name.TopicGrammar;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -52,7 +51,7 @@ public final class TopicChanges {
         while (depth < Math.min(segments, DEPTH)
                 && keys[depth] != SegmentKeys.STAR
                 && keys[depth] != SegmentKeys.HASH) {
-            hash = SlotTable.hash(hash ^ keys[depth++]);
+            hash = SegmentKeys.hash(hash ^ keys[depth++]);
         }
         counts.incrementAndGet(place(hash));
     }
@@ -64,7 +63,7 @@ public final class TopicChanges {
         long hash = 0;
         places[0] = place(hash);
         for (int i = 0; i < depth; i++) {
-            hash = SlotTable.hash(hash ^ topic.key(i));
+            hash = SegmentKeys.hash(hash ^ topic.key(i));
             places[i + 1] = place(hash);
         }
         Mark mark = new Mark(places);

@@ -1,7 +1,5 @@
 package io.mpreg.engine.topic;
 
-import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -22,34 +20,11 @@ public interface TopicTable<V> {
     boolean add(TopicPattern pattern, V value);
 
     /**
-     * Files many values, faster than one by one.
-     *
-     * @return how many were not there already
-     */
-    default long addAll(Iterable<? extends Map.Entry<TopicPattern, ? extends V>> pairs) {
-        long added = 0;
-        for (Map.Entry<TopicPattern, ? extends V> pair : pairs) {
-            added += add(pair.getKey(), pair.getValue()) ? 1 : 0;
-        }
-        return added;
-    }
-
-    /**
      * Takes a value out from under a pattern.
      *
      * @return false if it was not there
      */
     boolean remove(TopicPattern pattern, V value);
-
-    /** Whether a value is filed under a pattern. */
-    boolean contains(TopicPattern pattern, V value);
-
-    /**
-     * Gives every pair of pattern and value whose pattern matches the topic to the sink, each pair
-     * once, in no particular order. A value filed under several matching patterns comes once with
-     * each.
-     */
-    void match(TopicName topic, BiConsumer<? super TopicPattern, ? super V> sink);
 
     /**
      * Gives every value to the sink that is filed under a pattern that matches the topic, once for
@@ -57,21 +32,12 @@ public interface TopicTable<V> {
      */
     void values(TopicName topic, Consumer<? super V> sink);
 
-    /** How many pairs match a topic. */
-    int count(TopicName topic);
-
     /** Whether any pattern matches a topic. */
     boolean matches(TopicName topic);
 
-    /** How many pairs there are. */
-    long size();
-
-    /** How many different patterns there are. */
-    long patterns();
-
     /**
-     * Gives every pair to the sink. A pair that is there during the whole call comes once; one that
-     * is added or removed meanwhile comes once or not at all.
+     * Drops the references to removed values, except those that a running match may still see.
+     * Otherwise the last few stay referenced until the table changes again.
      */
-    void forEach(BiConsumer<? super TopicPattern, ? super V> sink);
+    void reclaim();
 }

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TopicTable;
-import io.mpreg.engine.topic.table.TrieTable;
+import io.mpreg.engine.topic.table.InspectedTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -23,7 +22,7 @@ class FiledAgainAndNotFoundTest {
 
     private static final int ROUNDS = 5_000;
 
-    private final TopicTable<String> table = new TrieTable<>();
+    private final InspectedTable<String> table = new InspectedTable<>();
 
     /** A number that is about to become free must not be used for what is filed meanwhile. */
     @Test

@@ -84,7 +84,7 @@ class ReadTogetherTest {
         append(new Random(1), 10, 500);
         journal.drive();
         long bad = Collections.min(places.keySet()) + 4;
-        String file = SegmentHeader.name(Journal.segment(places.get(bad)));
+        String file = SegmentHeader.name(RecordFormat.segment(places.get(bad)));
         disk.bytes(file)[RecordFormat.offset(places.get(bad)) + 40] ^= 1;
 
         assertThat(readTogether(List.copyOf(places.keySet()), () -> {}))
@@ -97,7 +97,7 @@ class ReadTogetherTest {
         append(new Random(1), 20, 500);
         journal.drive();
         List<Long> ids = List.copyOf(places.keySet());
-        long first = Journal.segment(Collections.min(places.values()));
+        long first = RecordFormat.segment(Collections.min(places.values()));
         List<Boolean> there = new ArrayList<>();
 
         readTogether(

@@ -1,6 +1,5 @@
 package io.mpreg.engine.journal.disk;
 
-import io.mpreg.engine.journal.JournalCommand;
 import java.io.File;
 import java.io.IOException;
 
@@ -10,13 +9,14 @@ import java.io.IOException;
  */
 public final class JournalMessages {
 
+    private static final String MAIN_CLASS = "io.mpreg.engine.journal.JournalCommand";
+
     /** The commands, with the jar of the engine at hand. */
-    public static final String COMMAND = "java -cp mpreg-ejb.jar " + JournalCommand.class.getName();
+    public static final String COMMAND = "java -cp mpreg-ejb.jar " + MAIN_CLASS;
 
     /** The same with nothing but a deployed EAR; a server may deploy what lies beside that. */
     private static final String FROM_EAR =
-            "unzip -o mpreg.ear mpreg-ejb.jar -d /tmp && java -cp /tmp/mpreg-ejb.jar "
-                    + JournalCommand.class.getName();
+            "unzip -o mpreg.ear mpreg-ejb.jar -d /tmp && java -cp /tmp/mpreg-ejb.jar " + MAIN_CLASS;
 
     private static final String PLAIN = "[\\w./:\\\\-]+";
 

@@ -107,7 +107,7 @@ public final class AppendLog {
     public void release(long[] positions, SyncLevel level, AppendListener done, boolean wait) {
         lock.lock();
         try {
-            Parts.Release most = new Parts.Release(positions);
+            NewRecord.Release most = new NewRecord.Release(positions);
             admit(most, ReserveUse.RELEASE, wait);
             int count = 0;
             long[] dead = new long[positions.length];
@@ -122,7 +122,7 @@ public final class AppendLog {
             }
             counters.releases += count;
             // Also without any it waits behind those that were released before it.
-            place(new Parts.Release(Arrays.copyOf(dead, count)), level, done);
+            place(new NewRecord.Release(Arrays.copyOf(dead, count)), level, done);
         } finally {
             lock.unlock();
         }
@@ -140,7 +140,7 @@ public final class AppendLog {
             if (!chain.isLive(entry.position())) {
                 return -1;
             }
-            Parts.Moved part = new Parts.Moved(entry);
+            NewRecord.Moved part = new NewRecord.Moved(entry);
             admit(part, ReserveUse.MOVE, false);
             long to = place(part, SyncLevel.DISK, done);
             chain.markDead(entry.position());

@@ -229,7 +229,7 @@ public final class JournalWriter {
     private void checkFolder() throws MissingFileException {
         long now = clock.nanos();
         if (now - lastFolderCheck >= FOLDER_CHECK_NANOS) {
-            MissingFileException.check(disk, current);
+            current.checkPresent(disk);
             lastFolderCheck = now;
         }
     }

@@ -67,7 +67,7 @@ final class PendingBatches {
     long written(List<WriteBatch> batches) {
         long bytes = 0;
         for (WriteBatch batch : batches) {
-            batch.segment.written = batch.nextOffset();
+            batch.segment.written(batch.nextOffset());
             bytes += batch.content().limit();
             buffers.give(batch.buffer);
         }
@@ -81,7 +81,7 @@ final class PendingBatches {
 
     /** A copy of the record at an offset, if it is not in the file yet. */
     @Nullable ByteBuffer find(Segment segment, int offset) {
-        WriteBatch holder = offset < segment.written ? null : holder(segment, offset);
+        WriteBatch holder = offset < segment.written() ? null : holder(segment, offset);
         if (holder == null) {
             return null;
         }

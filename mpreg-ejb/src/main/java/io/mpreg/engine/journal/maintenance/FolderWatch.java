@@ -45,12 +45,12 @@ final class FolderWatch {
         List<Segment> all = log.with(SegmentChain::all);
         for (int i = Math.min(MAX_SEGMENTS, all.size()); i > 0; i--) {
             next = next < all.size() ? next : 0;
-            MissingFileException.check(disk, all.get(next++));
+            all.get(next++).checkPresent(disk);
         }
     }
 
     /** Looks at the file that is written, before another gets a place behind it. */
     void checkHead() throws MissingFileException {
-        MissingFileException.check(disk, log.with(SegmentChain::head));
+        log.with(SegmentChain::head).checkPresent(disk);
     }
 }

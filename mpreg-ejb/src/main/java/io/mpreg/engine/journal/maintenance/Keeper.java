@@ -8,7 +8,7 @@ import io.mpreg.engine.journal.disk.Disk;
 import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.engine.journal.log.AppendLog;
 import io.mpreg.engine.journal.log.JournalWriter;
-import io.mpreg.engine.journal.log.Parts;
+import io.mpreg.engine.journal.log.NewRecord;
 import io.mpreg.engine.journal.log.ReserveUse;
 import io.mpreg.engine.journal.segment.Segment;
 import io.mpreg.engine.journal.segment.SegmentChain;
@@ -281,7 +281,7 @@ public final class Keeper {
         return written(
                 settled ->
                         log.add(
-                                new Parts.Trim(oldest),
+                                new NewRecord.Trim(oldest),
                                 ReserveUse.RELEASE,
                                 SyncLevel.DISK,
                                 settled,

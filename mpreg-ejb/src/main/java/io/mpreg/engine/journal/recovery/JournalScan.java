@@ -204,7 +204,7 @@ public final class JournalScan {
             recordsEnd = records;
             expected = reader.expected();
             loose = reader.loose();
-            segment.written = end;
+            segment.written(end);
             bytes += end - SegmentHeader.BYTES;
         }
     }

@@ -104,7 +104,7 @@ public final class Recovery {
             disk.forceNames();
         }
         files.journal(survey.head().header.journal());
-        survey.head().written = survey.recordsEnd();
+        survey.head().written(survey.recordsEnd());
         SegmentChain chain = new SegmentChain(survey.chain(), spares);
         long records = replayLive(survey.chain(), replay);
         RecoveryReport report =

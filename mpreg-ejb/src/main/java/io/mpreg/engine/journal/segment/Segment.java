@@ -1,6 +1,8 @@
 package io.mpreg.engine.journal.segment;
 
+import io.mpreg.engine.journal.disk.Disk;
 import io.mpreg.engine.journal.disk.DiskFile;
+import io.mpreg.engine.journal.disk.MissingFileException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +21,7 @@ public final class Segment {
     public final int capacity;
 
     /** Up to where readers find records in the file; set by who writes. */
-    public volatile int written = SegmentHeader.BYTES;
+    private volatile int written = SegmentHeader.BYTES;
 
     private final AtomicInteger pins = new AtomicInteger();
     private long[] live = new long[0];
@@ -31,6 +33,22 @@ public final class Segment {
         this.header = header;
         this.file = file;
         this.capacity = (int) header.capacity();
+    }
+
+    /** Returns the offset up to which readers find records in the file. */
+    public int written() {
+        return written;
+    }
+
+    public void written(int offset) {
+        written = offset;
+    }
+
+    /** Checks that the segment's name still leads to its open file. */
+    public void checkPresent(Disk disk) throws MissingFileException {
+        if (!disk.holds(name(), file)) {
+            throw new MissingFileException(name());
+        }
     }
 
     public long number() {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic.table;
 
+import io.mpreg.engine.topic.SegmentKeys;
 import io.mpreg.wire.name.TopicGrammar;
 import java.util.Arrays;
 
@@ -37,7 +38,7 @@ final class DistinctPatterns {
         int length = tree.path(node, path);
         long hash = 0;
         for (int i = 0; i < length; i++) {
-            hash = SlotTable.hash(hash ^ path[i]);
+            hash = SegmentKeys.hash(hash ^ path[i]);
         }
         int at = (int) hash & cells.length - 1;
         while (cells[at] != 0) {

@@ -68,11 +68,6 @@ final class EdgeHints {
         return has(note, HASH);
     }
 
-    /** The note without its '#' child, and what ends in a '#'. */
-    static int withoutHash(int note) {
-        return note & ~(1 << HASH | ENDLESS);
-    }
-
     /** Whether a pattern ends at an inner node, or a '#' follows. */
     static boolean stops(int note) {
         return (note & (1 << HASH | ENDLESS | FILED)) != 0;

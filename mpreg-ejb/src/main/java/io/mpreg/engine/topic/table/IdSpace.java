@@ -65,15 +65,6 @@ final class IdSpace {
         return (turn >= 0 ? turn : existing[kind].nextClearBit(0)) * kinds + kind;
     }
 
-    /** How many chunks there must be room for. */
-    int bound() {
-        int bound = 0;
-        for (BitSet some : existing) {
-            bound = Math.max(bound, some.length());
-        }
-        return bound * kinds;
-    }
-
     /** Takes some ids of a kind side by side; the first of them. */
     int take(int several, int kind) {
         int chunk = next(several, kind);

@@ -14,7 +14,7 @@ final class LeafGroup {
 
     private final Tree tree;
     private final NodeSlab nodes;
-    private final Sweeps sweeps;
+
     private final int[] rest = new int[NodeSlab.LONGEST_TAIL];
 
     /** The segments of a pattern: those that lead to the leaves, and the tail of one of them. */
@@ -23,9 +23,6 @@ final class LeafGroup {
     private final int[][] tails = new int[NodeSlab.LARGEST_BUNCH][NodeSlab.LONGEST_TAIL];
     private final int[] lengths = new int[NodeSlab.LARGEST_BUNCH];
     private final @Nullable Object[] values = new Object[NodeSlab.LARGEST_BUNCH];
-
-    /** The ends that the patterns had before; 0 for a new one. */
-    private final int[] before = new int[NodeSlab.LARGEST_BUNCH];
 
     private int count;
     private int parent;
@@ -36,10 +33,9 @@ final class LeafGroup {
 
     private int longest;
 
-    LeafGroup(Tree tree, Sweeps sweeps) {
+    LeafGroup(Tree tree) {
         this.tree = tree;
         this.nodes = tree.nodes;
-        this.sweeps = sweeps;
     }
 
     /** Begins with no leaves for an edge. */
@@ -53,11 +49,6 @@ final class LeafGroup {
             numbers |= path[i];
         }
         longest = 0;
-    }
-
-    /** Adds a new pattern, whose rest is part of a path. */
-    void add(int[] path, int from, int to, Object filed) {
-        add(path, from, to, filed, 0);
     }
 
     /** Adds all of some leaves as they are. */
@@ -79,10 +70,11 @@ final class LeafGroup {
         if (filed == null) {
             throw new IllegalStateException("nothing is filed at node " + PatternEnds.node(end));
         }
-        add(path, from, to, filed, end);
+        add(path, from, to, filed);
     }
 
-    private void add(int[] path, int from, int to, Object filed, int end) {
+    /** Adds a pattern whose tail is a range of a path. */
+    void add(int[] path, int from, int to, Object filed) {
         int length = to - from;
         System.arraycopy(path, from, tails[count], 0, length);
         for (int i = from; i < to; i++) {
@@ -90,8 +82,7 @@ final class LeafGroup {
         }
         longest = Math.max(longest, length);
         lengths[count] = length;
-        values[count] = filed;
-        before[count++] = end;
+        values[count++] = filed;
     }
 
     /** Writes the leaves, which nothing leads to yet; a reference to them. */
@@ -102,9 +93,6 @@ final class LeafGroup {
             if (filed != null) {
                 System.arraycopy(tails[i], 0, path, depth, lengths[i]);
                 nodes.leaf(first + i, parent, path, depth, depth + lengths[i], filed);
-            }
-            if (before[i] != 0) {
-                sweeps.moved(before[i], first + i);
             }
         }
         Arrays.fill(values, 0, count, null);

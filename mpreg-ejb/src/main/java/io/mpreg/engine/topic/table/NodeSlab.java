@@ -408,17 +408,7 @@ final class NodeSlab {
         records = allRecords;
     }
 
-    /** Nodes that exist or wait to be reclaimed. */
-    int size() {
-        return ids.size();
-    }
-
     boolean exists(int node) {
         return ids.taken(node);
-    }
-
-    /** No node has this id or a higher one. */
-    int bound() {
-        return ids.bound() << BITS;
     }
 }

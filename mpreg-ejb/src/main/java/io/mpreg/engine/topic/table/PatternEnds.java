@@ -24,15 +24,4 @@ final class PatternEnds {
     static int node(int end) {
         return end & Tree.NODE;
     }
-
-    /** A number that orders ends by their nodes, without gaps. */
-    static int rank(int end) {
-        return node(end) << 1 | (isEndless(end) ? 1 : 0);
-    }
-
-    /** The end of a rank. */
-    static int ranked(int rank) {
-        int node = rank >>> 1;
-        return (rank & 1) == 0 ? node : endless(node);
-    }
 }

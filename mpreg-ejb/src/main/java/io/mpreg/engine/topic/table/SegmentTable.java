@@ -157,13 +157,6 @@ final class SegmentTable {
         return true;
     }
 
-    private String name(int id) {
-        byte[] name = names[id >>> BITS][id & MASK];
-        return name[0] == 0
-                ? new String(name, 1, name.length - 1, StandardCharsets.UTF_16BE)
-                : new String(name, StandardCharsets.ISO_8859_1);
-    }
-
     private int use(long key, String text, int from) {
         int id = find(key, text, from);
         if (id == UNKNOWN) {
@@ -230,20 +223,6 @@ final class SegmentTable {
             names[chunk] = NO_NAMES;
             uses[chunk] = new int[0];
         }
-    }
-
-    /** Writes the characters of a segment. */
-    void append(int id, StringBuilder to) {
-        if (second(id) >= 0) {
-            SegmentKeys.append(key(id), second(id), to);
-        } else {
-            to.append(name(id));
-        }
-    }
-
-    /** How many segments there are. */
-    int size() {
-        return ids.size() - HASH;
     }
 
     private static final byte[] NONE = {};

@@ -23,7 +23,7 @@ import java.util.function.IntToLongFunction;
  *
  * <p><b>Threads.</b> One thread at a time changes it; any number read it meanwhile without waiting.
  */
-public final class SlotTable {
+final class SlotTable {
 
     /** No entry, and none after it in this chain. */
     static final long EMPTY = 0;
@@ -54,7 +54,7 @@ public final class SlotTable {
     private static final int FEW = 1 << 17;
     private static final int SMALLEST = 8;
 
-    private static final long SPREAD = hash(SegmentKeys.SEED) | 1;
+    private static final long SPREAD = SegmentKeys.hash(SegmentKeys.SEED) | 1;
 
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);
     private static final VarHandle PART = MethodHandles.arrayElementVarHandle(long[][].class);
@@ -83,16 +83,9 @@ public final class SlotTable {
         refilter();
     }
 
-    /** Spreads a key over all bits. */
-    public static long hash(long key) {
-        long h = key * 0x9E3779B97F4A7C15L;
-        h = (h ^ h >>> 32) * 0xD6E8FEB86659FD93L;
-        return h ^ h >>> 32;
-    }
-
     /** What a key is entered under and looked for: its hash, with a tag that is not 0. */
     static long mark(long key) {
-        return hash(key) | 1L << TAG;
+        return SegmentKeys.hash(key) | 1L << TAG;
     }
 
     /** The mark that another one and a key lead to. */

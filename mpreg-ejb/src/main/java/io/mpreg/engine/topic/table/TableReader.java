@@ -1,13 +1,10 @@
 package io.mpreg.engine.topic.table;
 
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.wire.name.TopicGrammar;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +23,9 @@ final class TableReader {
     private final EpochReclaimer grace;
     private final EpochReclaimer.Announcement announcement;
     private final @Nullable WeakReference<Thread> owner;
-    private final int[] scratch = new int[TopicGrammar.MAX_SEGMENTS + 1];
+
     private @Nullable Object[] values = new Object[16];
-    private @Nullable TopicPattern[] patterns = new TopicPattern[0];
+
     private int count;
     private boolean busy;
     private boolean announced;
@@ -71,27 +68,13 @@ final class TableReader {
     /** Shows a sink the values that match a topic. */
     @SuppressWarnings("unchecked")
     <V> void values(TopicName topic, Consumer<? super V> sink) {
-        Object only = read(topic, false);
+        Object only = read(topic);
         if (only != null) {
             sink.accept((V) only);
         }
         for (int i = 0; i < count; i++) {
             sink.accept((V) values[i]);
         }
-    }
-
-    /** Shows a sink the pairs that match a topic. */
-    @SuppressWarnings("unchecked")
-    <V> void pairs(TopicName topic, BiConsumer<? super TopicPattern, ? super V> sink) {
-        read(topic, true);
-        for (int i = 0; i < count; i++) {
-            sink.accept(patterns[i], (V) values[i]);
-        }
-    }
-
-    /** How many values match a topic. */
-    int count(TopicName topic) {
-        return read(topic, false) == null ? count : 1;
     }
 
     /** How many patterns match a topic. */
@@ -118,11 +101,11 @@ final class TableReader {
      * could not trust otherwise, and reads again, announced. So mostly it writes nothing that others
      * look at, and waits for nothing.
      */
-    private @Nullable Object read(TopicName topic, boolean withPatterns) {
+    private @Nullable Object read(TopicName topic) {
         if (owner != null) {
             long begun = grace.epoch();
             try {
-                Object only = find(topic, withPatterns);
+                Object only = find(topic);
                 if (grace.spared(begun)) {
                     return only;
                 }
@@ -134,7 +117,7 @@ final class TableReader {
             forget();
             announce();
         }
-        Object only = find(topic, withPatterns);
+        Object only = find(topic);
         announcement.pause();
         return only;
     }
@@ -144,16 +127,16 @@ final class TableReader {
      *
      * @return the value, if there is only one, and only values are asked for; else they are kept
      */
-    private @Nullable Object find(TopicName topic, boolean withPatterns) {
+    private @Nullable Object find(TopicName topic) {
         int nodes = walk.find(topic);
-        if (nodes == 1 && !withPatterns) {
+        if (nodes == 1) {
             Object filed = tree.nodes.filed(walk.found(0));
             if (!(filed instanceof ValueSet)) {
                 return filed;
             }
         }
         for (int i = 0; i < nodes; i++) {
-            collect(walk.found(i), withPatterns);
+            collect(walk.found(i));
         }
         return null;
     }
@@ -188,15 +171,13 @@ final class TableReader {
     private void forget() {
         if (count > KEPT) {
             values = new Object[16];
-            patterns = new TopicPattern[0];
         } else if (count > 0) {
             Arrays.fill(values, 0, count, null);
-            Arrays.fill(patterns, 0, Math.min(count, patterns.length), null);
         }
         count = 0;
     }
 
-    private void collect(int node, boolean withPatterns) {
+    private void collect(int node) {
         Object filed = tree.nodes.filed(node);
         if (filed == null) {
             return;
@@ -216,12 +197,6 @@ final class TableReader {
             }
         } else {
             put(filed);
-        }
-        if (withPatterns && count > from) {
-            if (patterns.length < values.length) {
-                patterns = Arrays.copyOf(patterns, values.length);
-            }
-            Arrays.fill(patterns, from, count, tree.pattern(node, scratch));
         }
     }
 

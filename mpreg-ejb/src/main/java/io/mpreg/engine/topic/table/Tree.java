@@ -2,7 +2,6 @@ package io.mpreg.engine.topic.table;
 
 import io.mpreg.engine.topic.SegmentKeys;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.engine.topic.TopicPattern;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -280,16 +279,6 @@ final class Tree {
             return depth + 1;
         }
         return nodes.isLeaf(node) ? depth + nodes.tail(node, into, depth) : depth;
-    }
-
-    /** The pattern that has an end. */
-    TopicPattern pattern(int end, int[] scratch) {
-        int length = path(end, scratch);
-        StringBuilder text = new StringBuilder(48);
-        for (int i = 0; i < length; i++) {
-            segments.append(scratch[i], i == 0 ? text : text.append('.'));
-        }
-        return new TopicPattern(text.toString());
     }
 
     /** Whether some pattern has that end. */

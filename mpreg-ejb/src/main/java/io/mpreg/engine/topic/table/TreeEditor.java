@@ -38,13 +38,10 @@ final class TreeEditor {
     private int found;
     private int live = 1;
 
-    /** Those who have to know what moves. */
-    final Sweeps sweeps = new Sweeps();
-
     TreeEditor(Tree tree) {
         this.tree = tree;
         this.nodes = tree.nodes;
-        this.bunch = new LeafGroup(tree, sweeps);
+        this.bunch = new LeafGroup(tree);
     }
 
     /** How many nodes lead to patterns, the root included. */
@@ -96,11 +93,6 @@ final class TreeEditor {
         prune();
         release();
         return Change.PATTERN;
-    }
-
-    boolean contains(String pattern, Object value) {
-        length = tree.segments.find(pattern, path);
-        return find() && Tree.holds(nodes.filed(found), value);
     }
 
     private void release() {
@@ -273,7 +265,6 @@ final class TreeEditor {
     /** Lets the pattern of a leaf end at an inner node that nothing leads to yet. */
     private void move(int leaf, int end) {
         fileFirst(end, filed(leaf));
-        sweeps.moved(leaf, end);
     }
 
     /** Adds to leaves below an inner node that nothing leads to yet. */
@@ -332,7 +323,6 @@ final class TreeEditor {
         nodes.set(node, NodeSlab.INFO, info & ~(endless ? NodeSlab.ENDLESS : NodeSlab.FILED));
         tree.mask(node, nodes.mask(node) & ~(endless ? EdgeHints.ENDLESS : EdgeHints.FILED));
         nodes.file(end, null);
-        sweeps.gone(end);
     }
 
     private Change file(int end, Object value) {
@@ -458,13 +448,6 @@ final class TreeEditor {
 
     private void drop(int reference, boolean withEdge) {
         live -= Tree.count(reference);
-        gone(reference & Tree.NODE, Tree.count(reference));
         tree.retire(reference, withEdge);
-    }
-
-    private void gone(int first, int count) {
-        for (int node = first; node < first + count; node++) {
-            sweeps.gone(node);
-        }
     }
 }

@@ -85,15 +85,15 @@ final class TreeSearch {
         return search(topic, start, false);
     }
 
-    /** The same, but looks at every edge twice at once, not only if need be, from the root on. */
-    int searchWithCare(TopicName topic) {
-        return search(topic, FROM_ROOT, true);
-    }
-
-    private int search(TopicName topic, SearchStart start, boolean doubtful) {
+    /**
+     * Searches a tree of any size.
+     *
+     * @param verifyAll whether to verify every edge from the root, without an optimistic pass first
+     */
+    int search(TopicName topic, SearchStart start, boolean verifyAll) {
         int version = tree.version();
         brief = false;
-        if (doubtful || !walk(topic, SlotTable.ALIKE, start) || !tree.levels.unmoved(start)) {
+        if (verifyAll || !walk(topic, SlotTable.ALIKE, start) || !tree.levels.unmoved(start)) {
             walk(topic, ALL, FROM_ROOT);
         }
         if (candidates.mayRepeat() && (tree.version() != version || (version & 1) != 0)) {

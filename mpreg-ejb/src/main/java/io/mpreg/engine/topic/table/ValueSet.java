@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic.table;
 
+import io.mpreg.engine.topic.SegmentKeys;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +103,7 @@ final class ValueSet {
     }
 
     private static int start(@Nullable Object[] cells, Object value) {
-        return (int) SlotTable.hash(value.hashCode()) & cells.length - 1;
+        return (int) SegmentKeys.hash(value.hashCode()) & cells.length - 1;
     }
 
     private static int free(@Nullable Object[] cells, Object value) {

@@ -14,7 +14,7 @@ class LeafGroupTest {
     /** More segments than a narrow record can name. */
     private static final int MANY = (1 << 16) + 10;
 
-    private final TrieTable<String> table = new TrieTable<>();
+    private final InspectedTable<String> table = new InspectedTable<>();
 
     @Test
     void segmentsWithHighNumbersStandBesideOthers() {

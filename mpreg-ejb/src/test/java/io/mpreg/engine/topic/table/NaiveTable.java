@@ -2,7 +2,6 @@ package io.mpreg.engine.topic.table;
 
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TopicTable;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.function.Consumer;
  * What a table of topics must do, said as plainly as can be: the model that others are held
  * against.
  */
-class NaiveTable<V> implements TopicTable<V> {
+class NaiveTable<V> implements PairTable<V> {
 
     private final Map<TopicPattern, Set<V>> filed = new HashMap<>();
 

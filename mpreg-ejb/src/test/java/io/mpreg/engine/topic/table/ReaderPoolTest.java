@@ -41,7 +41,7 @@ class ReaderPoolTest {
 
     @Test
     void moreThreadsThanReadersFindTheSame() throws Exception {
-        TrieTable<String> table = new TrieTable<>();
+        InspectedTable<String> table = new InspectedTable<>();
         table.add(TopicPattern.of("a.*"), "one");
         table.add(TopicPattern.of("*.b"), "two");
         ExecutorService threads = Executors.newFixedThreadPool(100);
@@ -59,7 +59,7 @@ class ReaderPoolTest {
     }
 
     /** What a match finds, and what matches for each of that find. */
-    private static int nested(TrieTable<String> table) {
+    private static int nested(InspectedTable<String> table) {
         int[] count = new int[1];
         TopicName topic = TopicName.of("a.b");
         table.values(

@@ -2,7 +2,6 @@ package io.mpreg.engine.topic.table;
 
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TopicTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,14 +15,14 @@ final class TableScript {
 
     private final long seed;
     private final Random random;
-    private final TopicTable<Integer> table;
-    private final TopicTable<Integer> model = new NaiveTable<>();
+    private final PairTable<Integer> table;
+    private final PairTable<Integer> model = new NaiveTable<>();
     private final List<String> done = new ArrayList<>();
     private final List<TopicPattern> known = new ArrayList<>();
     private final int letters;
     private final int longest;
 
-    TableScript(long seed, TopicTable<Integer> table) {
+    TableScript(long seed, PairTable<Integer> table) {
         this.seed = seed;
         this.random = new Random(seed);
         this.table = table;
@@ -104,20 +103,20 @@ final class TableScript {
         }
     }
 
-    private static List<String> pairs(TopicTable<Integer> table, TopicName topic) {
+    private static List<String> pairs(PairTable<Integer> table, TopicName topic) {
         List<String> pairs = new ArrayList<>();
         table.match(topic, (pattern, value) -> pairs.add(pattern + "=" + value));
         return pairs.stream().sorted().collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private static List<Integer> values(TopicTable<Integer> table, TopicName topic) {
+    private static List<Integer> values(PairTable<Integer> table, TopicName topic) {
         List<Integer> values = new ArrayList<>();
         table.values(topic, values::add);
         Collections.sort(values);
         return values;
     }
 
-    private static List<String> all(TopicTable<Integer> table) {
+    private static List<String> all(PairTable<Integer> table) {
         List<String> all = new ArrayList<>();
         table.forEach((pattern, value) -> all.add(pattern + "=" + value));
         Collections.sort(all);

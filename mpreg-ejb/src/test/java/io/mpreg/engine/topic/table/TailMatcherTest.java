@@ -93,7 +93,8 @@ class TailMatcherTest {
             long second = SegmentKeys.second(TWENTY.substring(0, end.length()) + end, 0);
             StringBuilder text = new StringBuilder();
             try {
-                SegmentKeys.append(key, second, text);
+                long mask = SegmentKeys.hash(second ^ SegmentKeys.SEED);
+                text.append(unpack((key - mask) & Long.MAX_VALUE)).append(end);
             } catch (StringIndexOutOfBoundsException e) {
                 // No ten characters have that number.
                 continue;
@@ -107,17 +108,28 @@ class TailMatcherTest {
 
     /** The leaf of a pattern, at an edge of the root. */
     private int leaf(String pattern) {
-        editor.add(pattern, "value");
+        editor.add(pattern, pattern);
         int[] path = new int[TopicGrammar.MAX_SEGMENTS + 1];
         tree.segments.find(pattern, path);
         int leaves = tree.child(Tree.ROOT, path[0]);
         for (int i = 0; i < Tree.count(leaves); i++) {
             int leaf = (leaves & Tree.NODE) + i;
-            if (tree.pattern(leaf, path).value().equals(pattern)) {
+            if (pattern.equals(tree.nodes.filed(leaf))) {
                 return leaf;
             }
         }
         throw new AssertionError(pattern);
+    }
+
+    /** Reverses the packing of up to ten plain characters. */
+    private static String unpack(long word) {
+        String plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-:/@%+=*#";
+        int radix = plain.length() + 1;
+        StringBuilder text = new StringBuilder();
+        for (long rest = word; rest != 0; rest /= radix) {
+            text.append(plain.charAt((int) (rest % radix) - 1));
+        }
+        return text.reverse().toString();
     }
 
     private boolean matches(int leaf, TopicName topic, int taken, int stars) {

@@ -18,7 +18,7 @@ public class TopicTableLincheckTest {
 
     private static final String[] TEXTS = {"a", "a.b", "a.b.c", "a.b.d", "a.b.c.e.f", "g"};
 
-    private final TrieTable<String> table = new TrieTable<>();
+    private final InspectedTable<String> table = new InspectedTable<>();
 
     @Operation
     public boolean add(@Param(name = "pattern") int pattern) {

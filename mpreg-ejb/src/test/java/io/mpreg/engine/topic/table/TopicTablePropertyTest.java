@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.engine.topic.TopicTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +22,7 @@ class TopicTablePropertyTest {
     void behavesLikeTheModel() {
         long first = Long.getLong("mpreg.topic.seed", 1);
         for (long seed = first; seed < first + CASES / STEPS; seed++) {
-            TrieTable<Integer> table = new TrieTable<>();
+            InspectedTable<Integer> table = new InspectedTable<>();
             TableScript script = new TableScript(seed, table);
             script.run(STEPS);
             script.empty();
@@ -34,7 +33,7 @@ class TopicTablePropertyTest {
 
     @Test
     void oneLongLifeBehavesLikeTheModel() {
-        TableScript script = new TableScript(4711, new TrieTable<>());
+        TableScript script = new TableScript(4711, new InspectedTable<>());
         script.run(5_000);
         script.empty();
     }
@@ -45,10 +44,10 @@ class TopicTablePropertyTest {
             Random random = new Random(seed);
             List<TopicPattern> kept = patterns(random, 40, 6);
             List<TopicPattern> passing = patterns(random, 200, 8);
-            TrieTable<Integer> plain = new TrieTable<>();
+            InspectedTable<Integer> plain = new InspectedTable<>();
             kept.forEach(pattern -> plain.add(pattern, 1));
 
-            TrieTable<Integer> busy = new TrieTable<>();
+            InspectedTable<Integer> busy = new InspectedTable<>();
             passing.forEach(pattern -> busy.add(pattern, 2));
             Collections.shuffle(kept, random);
             kept.forEach(pattern -> busy.add(pattern, 1));
@@ -123,7 +122,7 @@ class TopicTablePropertyTest {
                         });
     }
 
-    private static void assertCaught(Supplier<TopicTable<Integer>> wrong) {
+    private static void assertCaught(Supplier<PairTable<Integer>> wrong) {
         assertThatThrownBy(
                         () -> {
                             for (long seed = 1; seed <= 200; seed++) {
@@ -136,7 +135,7 @@ class TopicTablePropertyTest {
 
     @Test
     void manyHashesDoNotBlowUp() {
-        TrieTable<Integer> table = new TrieTable<>();
+        InspectedTable<Integer> table = new InspectedTable<>();
         int value = 0;
         for (int hashes = 1; hashes <= 15; hashes++) {
             table.add(TopicPattern.of("#.a.".repeat(hashes) + "#.b"), value++);

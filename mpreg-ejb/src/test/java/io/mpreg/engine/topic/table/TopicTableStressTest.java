@@ -78,7 +78,7 @@ class TopicTableStressTest {
     }
 
     private void changeAndRead() throws Exception {
-        TrieTable<String> table = new TrieTable<>();
+        InspectedTable<String> table = new InspectedTable<>();
         addOthers(table);
         SplittableRandom random = new SplittableRandom(1);
         Set<TopicPattern> kept = patterns(random, 300);
@@ -88,12 +88,12 @@ class TopicTableStressTest {
         AtomicBoolean done = new AtomicBoolean();
         try {
             List<Future<?>> readers = new ArrayList<>();
-            for (int r = 0; r < 2; r++) {
+            for (int r = 0; r < 3; r++) {
                 long seed = r;
                 readers.add(threads.submit(() -> read(table, kept, seed, done)));
             }
-            readers.add(threads.submit(() -> sweep(table, kept, done)));
-            write(table, kept);
+
+            write(table);
             done.set(true);
             for (Future<?> reader : readers) {
                 reader.get();
@@ -109,7 +109,7 @@ class TopicTableStressTest {
         assertThat(table.nodes()).isEqualTo(1);
     }
 
-    private void write(TrieTable<String> table, Set<TopicPattern> kept) {
+    private void write(InspectedTable<String> table) {
         SplittableRandom random = new SplittableRandom(99);
         for (int round = 0; round < ROUNDS; round++) {
             List<TopicPattern> passing = new ArrayList<>(patterns(random, 400));
@@ -131,13 +131,13 @@ class TopicTableStressTest {
         }
     }
 
-    private void addOthers(TrieTable<String> table) {
+    private void addOthers(InspectedTable<String> table) {
         for (int i = 0; i < others; i++) {
             table.add(other(i), "other");
         }
     }
 
-    private void removeOthers(TrieTable<String> table) {
+    private void removeOthers(InspectedTable<String> table) {
         for (int i = 0; i < others; i++) {
             table.remove(other(i), "other");
         }
@@ -149,7 +149,7 @@ class TopicTableStressTest {
 
     /** What is expected is known beforehand, so that a reader is at a match most of the time. */
     private void read(
-            TrieTable<String> table, Set<TopicPattern> kept, long seed, AtomicBoolean done) {
+            InspectedTable<String> table, Set<TopicPattern> kept, long seed, AtomicBoolean done) {
         SplittableRandom random = new SplittableRandom(seed);
         List<TopicName> topics = new ArrayList<>();
         List<Set<TopicPattern>> expected = new ArrayList<>();
@@ -176,21 +176,6 @@ class TopicTableStressTest {
                         topic + " found " + found + " instead of " + expected.get(i));
             }
             found.clear();
-        }
-    }
-
-    private static void sweep(TrieTable<String> table, Set<TopicPattern> kept, AtomicBoolean done) {
-        while (!done.get()) {
-            Set<TopicPattern> seen = new HashSet<>();
-            table.forEach(
-                    (pattern, value) -> {
-                        if (value.equals("kept") && !seen.add(pattern)) {
-                            throw new AssertionError(pattern + " came twice");
-                        }
-                    });
-            if (!seen.equals(kept)) {
-                throw new AssertionError("a sweep met " + seen.size() + " of " + kept.size());
-            }
         }
     }
 

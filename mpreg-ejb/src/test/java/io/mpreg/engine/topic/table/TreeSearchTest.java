@@ -197,7 +197,7 @@ class TreeSearchTest {
     }
 
     private List<Integer> found(TopicName topic, boolean careful) {
-        int count = careful ? walk.searchWithCare(topic) : walk.search(topic, tree.levels.start());
+        int count = walk.search(topic, tree.levels.start(), careful);
         return found(count);
     }
 
