@@ -34,7 +34,6 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.engine.time.Trampoline;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
@@ -150,7 +149,10 @@ public final class SessionNode implements AutoCloseable {
             calls =
                     rpc.client(
                             new ClientContext(
-                                    caller, context.codec(), context.gate(), new Trampoline()));
+                                    caller,
+                                    context.codec(),
+                                    context.gate(),
+                                    platform.inlineExecutor()));
             topics = exchange.client(context);
             queueing = queues.client(context);
         }
