@@ -4,13 +4,13 @@ import io.mpreg.api.MpregSystem;
 import java.util.List;
 
 /**
- * Who would receive a message, and why.
+ * The receivers that a message would reach, with reasons.
  *
- * @param topic the topic that was asked about
- * @param receivers everyone who would get it
- * @param excluded everyone whose pattern matches and who would not
- * @param path the nodes on the way
- * @param estimatedLatencyMs how long it is likely to take, in milliseconds
+ * @param topic the explained topic
+ * @param receivers the receivers that would get the message
+ * @param excluded the receivers whose pattern matches but that would not get it
+ * @param path the nodes on the route
+ * @param estimatedLatencyMs the estimated latency in milliseconds
  * @param policy the id of the policy that applies; {@code default} if none does
  * @since 0.1
  */
@@ -23,14 +23,14 @@ public record Explanation(
         String policy) {
 
     /**
-     * Someone who would get the message.
+     * A receiver that would get the message.
      *
-     * @param system the system that it belongs to
-     * @param id its id there: a subscription, a queue, a provider, a rule
-     * @param node where it is
+     * @param system the receiver's system
+     * @param id the id of the subscription, queue, provider or rule
+     * @param node the receiver's node
      * @param cluster the cluster of that node
      * @param pattern the pattern that matched
-     * @param why in words
+     * @param why a human-readable reason
      */
     public record Receiver(
             MpregSystem system,
@@ -41,9 +41,9 @@ public record Explanation(
             String why) {}
 
     /**
-     * Someone whose pattern matches and who would not get the message.
+     * A receiver whose pattern matches but that would not get the message.
      *
-     * @param reason in words
+     * @param reason a human-readable reason
      */
     public record Exclusion(
             MpregSystem system,

@@ -18,6 +18,6 @@ public enum RouteKind {
     FEDERATION,
     /** Events of the node, below {@code mpreg.}. */
     CONTROL,
-    /** Messages for everyone in all systems. */
+    /** Messages for the receivers of all systems. */
     DATA
 }

@@ -10,24 +10,23 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A limit on the ways that messages may take. Of the policies that fit a message the first one, by
- * {@code order}, decides: receivers beyond its limits do not get the message.
+ * Limits on the routes of messages. The first matching policy, by {@code order}, applies: receivers
+ * beyond its limits do not get the message.
  *
  * <pre>{@code
  * mpreg.routing().put(RoutePolicy.of("near", "prices.#").maxHops(0).maxLatency(Duration.ofMillis(50)));
  * }</pre>
  *
- * @param name names it in explanations and statistics
- * @param pattern the topics that it is for
- * @param kinds the kinds of messages that it is for; all if empty
- * @param priorities the priorities that it is for; all if empty
- * @param preferLocal whether receivers elsewhere are left out where the node has one of the same
- *     kind
- * @param maxHops how many clusters the way may pass
- * @param maxLatency how long the way may take, as far as is known
- * @param maxCost what the way may cost, without unit
+ * @param name the policy's name in explanations and statistics
+ * @param pattern the topics it applies to
+ * @param kinds the message kinds it applies to; all if empty
+ * @param priorities the priorities it applies to; all if empty
+ * @param preferLocal whether remote receivers are excluded if the node has one of the same kind
+ * @param maxHops the maximum number of clusters on a route
+ * @param maxLatency the maximum estimated latency of a route
+ * @param maxCost the maximum cost of a route, without unit
  * @param minReliability the share of messages that must arrive, 0 to 1
- * @param order lower ones come first; 0 unless set
+ * @param order the policy's rank, lowest first; 0 unless set
  * @since 0.1
  */
 public record RoutePolicy(
@@ -53,7 +52,7 @@ public record RoutePolicy(
         Objects.requireNonNull(minReliability, "minReliability");
     }
 
-    /** A policy for all messages on some topics, without limits. */
+    /** Creates a policy without limits for all messages on the matching topics. */
     public static RoutePolicy of(String name, String pattern) {
         return new RoutePolicy(
                 name,

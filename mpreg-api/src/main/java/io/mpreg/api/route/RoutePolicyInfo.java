@@ -3,20 +3,20 @@ package io.mpreg.api.route;
 import java.util.Objects;
 
 /**
- * A routing policy that is in force.
+ * An active routing policy.
  *
  * @param policy the policy
- * @param source where it comes from
- * @param applied how many routes it has decided since the node started
+ * @param source the policy's origin
+ * @param applied the number of routes it has decided since the node started
  * @since 0.1
  */
 public record RoutePolicyInfo(RoutePolicy policy, Source source, long applied) {
 
-    /** Where a policy comes from. */
+    /** The origin of a policy. */
     public enum Source {
-        /** The configuration of the node; it is there again after a restart. */
+        /** The node's configuration; the policy returns after a restart. */
         CONFIGURATION,
-        /** An operator; it is in force until the node stops. */
+        /** An operator; the policy lasts until the node stops. */
         OPERATION
     }
 

@@ -7,28 +7,28 @@ import java.util.List;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  *
- * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#FORBIDDEN} for who changes policies over a
- * connection to a secured node without the role of an operator, {@link
- * io.mpreg.api.ErrorCode#BAD_REQUEST} for a policy that is not valid.
+ * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#FORBIDDEN} if a client without the operator role
+ * changes policies over a connection to a secured node, {@link io.mpreg.api.ErrorCode#BAD_REQUEST}
+ * for an invalid policy.
  *
  * @since 0.1
  */
 public interface RoutingClient {
 
     /**
-     * Puts a policy in force at once, in place of one of the same name.
+     * Activates a policy immediately, replacing any policy of the same name.
      *
-     * @return whether there was none of that name
+     * @return whether the name is new
      */
     boolean put(RoutePolicy policy);
 
     /**
-     * Takes a policy back.
+     * Removes a policy.
      *
-     * @return whether there was one
+     * @return whether it existed
      */
     boolean remove(String name);
 
-    /** The policies in force, in the order in which they are looked at. */
+    /** Returns the active policies in the order in which they are matched. */
     List<RoutePolicyInfo> policies();
 }

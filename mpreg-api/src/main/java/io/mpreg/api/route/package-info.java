@@ -1,4 +1,7 @@
-/** Who receives a message, and why. For application developers and operators. */
+/**
+ * Routing policies and explanations of routes. Application developers and operators use them. Start
+ * at {@link io.mpreg.api.route.RoutingClient}.
+ */
 @NullMarked
 package io.mpreg.api.route;
 

@@ -1,15 +1,15 @@
 package io.mpreg.api.topic;
 
 /**
- * Which member of a group gets a message.
+ * The strategy that picks a group member for each message.
  *
  * @since 0.1
  */
 public enum GroupChoice {
-    /** The next in turn. */
+    /** The members take turns. */
     ROUND_ROBIN,
-    /** The one with the fewest messages waiting. */
+    /** The member with the fewest pending messages. */
     LEAST_LOADED,
-    /** Always the same one for the same value of a header, as long as it is there. */
+    /** The same member for the same value of a header, as long as that member stays. */
     STICKY
 }

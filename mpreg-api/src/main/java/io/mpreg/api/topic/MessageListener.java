@@ -5,12 +5,12 @@ import io.mpreg.api.Message;
 /**
  * Receives the messages of a subscription.
  *
- * @param <T> what payloads are converted to
+ * @param <T> the type that payloads are converted to
  * @since 0.1
  */
 @FunctionalInterface
 public interface MessageListener<T> {
 
-    /** Takes one message. An exception is counted and logged; the subscription goes on. */
+    /** Handles one message. An exception is counted and logged, and the subscription continues. */
     void onMessage(Message<T> message) throws Exception;
 }

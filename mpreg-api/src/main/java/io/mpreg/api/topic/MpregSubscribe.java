@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a method of a CDI bean a subscriber. Its one parameter says what payloads are converted to;
- * a parameter of type {@link io.mpreg.api.Message} gets the whole message.
+ * Makes a method of a CDI bean a subscriber. Payloads are converted to the type of its only
+ * parameter; a parameter of type {@link io.mpreg.api.Message} gets the whole message.
  *
  * <pre>{@code
  * @MpregSubscribe("orders.*.created")
@@ -25,15 +25,15 @@ public @interface MpregSubscribe {
     /** The patterns. */
     String[] value();
 
-    /** Members of a group share the messages; empty for none. */
+    /** The group whose members share the messages; empty for none. */
     String group() default "";
 
-    /** What happens when the method is slower than the publishers. */
+    /** The policy that applies when the method is slower than the publishers. */
     SlowConsumerPolicy onSlow() default SlowConsumerPolicy.DROP_OLDEST;
 
     /**
-     * The header whose value says which messages replace each other; {@link
-     * SlowConsumerPolicy#COALESCE} needs it.
+     * The key header for {@link SlowConsumerPolicy#COALESCE}, which requires it: messages with the
+     * same value replace each other.
      */
     String keyHeader() default "";
 }

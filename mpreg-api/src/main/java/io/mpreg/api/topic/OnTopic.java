@@ -7,16 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes an observer method of CDI hear the messages of a topic pattern. The type of its event is
- * what payloads are converted to, or {@link io.mpreg.api.Message} of it for the whole message.
+ * Subscribes a CDI observer method to a topic pattern. Payloads are converted to its event type; an
+ * event type of {@link io.mpreg.api.Message} gets the whole message.
  *
  * <pre>{@code
  * void created(@Observes @OnTopic("orders.*.created") Order order, Stock stock) { ... }
  * }</pre>
  *
- * <p>It is {@link MpregSubscribe} for those who like further parameters to be injected. Each such
- * method is a subscription of its own and is called directly: no CDI event is fired, so that no
- * other observer hears it, and an event that the application fires is not published.
+ * <p>Use it instead of {@link MpregSubscribe} to have further parameters injected. Each such method
+ * is a separate subscription and is called directly. No CDI event is fired, so no other observer
+ * sees the message, and events that the application fires are not published.
  *
  * @since 0.1
  */

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of a publication.
+ * The outcome of a publication.
  *
  * @param messageId the id of the message
- * @param givenCorrelation the correlation id that the message was given, if it was given one
- * @param matched how many local subscribers and remote links it was handed to
- * @param queues the queues that have it; none for {@link io.mpreg.api.Guarantee#FIRE_AND_FORGET}
- * @param durables the persistent durable names that have it on disk, likewise
- * @param duplicate whether a message with this id was published before, with {@link
- *     io.mpreg.api.Guarantee#EXACTLY_ONCE}: subscribers got that one, and not this one
+ * @param givenCorrelation the message's correlation id, if it was given one
+ * @param matched the number of local subscribers and remote links that matched
+ * @param queues the queues that stored it; none for {@link io.mpreg.api.Guarantee#FIRE_AND_FORGET}
+ * @param durables the persistent durable names that stored it; likewise none without a guarantee
+ * @param duplicate whether this id was already published with {@link
+ *     io.mpreg.api.Guarantee#EXACTLY_ONCE}, so that subscribers got only the earlier message
  * @since 0.1
  */
 public record PublishReceipt(
@@ -29,12 +29,12 @@ public record PublishReceipt(
         durables = List.copyOf(durables);
     }
 
-    /** The receipt of a message that nobody keeps. */
+    /** Creates the receipt of a message that was not stored. */
     public PublishReceipt(Ulid messageId, Optional<String> givenCorrelation, int matched) {
         this(messageId, givenCorrelation, matched, List.of(), List.of(), false);
     }
 
-    /** The receipt of a message with that correlation id. */
+    /** Creates the receipt of a message with a correlation id. */
     public PublishReceipt(Ulid messageId, String correlationId, int matched) {
         this(
                 messageId,
@@ -42,17 +42,19 @@ public record PublishReceipt(
                 matched);
     }
 
-    /** The same with those who keep the message. */
+    /** Returns a copy that names the queues and durable names that stored the message. */
     public PublishReceipt keptBy(List<String> queue, List<String> durable, boolean known) {
         return new PublishReceipt(messageId, givenCorrelation, matched, queue, durable, known);
     }
 
-    /** The id under which its timeline is found: the one it was given, or else its own. */
+    /**
+     * Returns the id of the message's timeline: the given correlation id, or else the message id.
+     */
     public String correlationId() {
         return givenCorrelation.orElseGet(messageId::toString);
     }
 
-    /** Whether a queue or a durable name has the message, so that it outlives this moment. */
+    /** Returns whether a queue or a durable name has stored the message. */
     public boolean isKept() {
         return !queues.isEmpty() || !durables.isEmpty();
     }

@@ -4,41 +4,41 @@ import io.mpreg.api.Registration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A subscription that is in place.
+ * An active subscription.
  *
  * @since 0.1
  */
 public interface Subscription extends Registration {
 
-    /** How many messages of the backlog come before the live ones. */
+    /** Returns the number of backlog messages that precede the live ones. */
     int replayed();
 
     /**
-     * Allows that many more messages, for a subscription that was made with credit.
+     * Grants more credit to a subscription that was created with credit.
      *
      * @param messages at least 1
      */
     void request(int messages);
 
     /**
-     * Completes when the subscription ends: normally if the subscriber has ended or replaced it, or
-     * with its client or node. It fails if the node ended it by itself, with an {@link
-     * io.mpreg.api.MpregException} that says why and what to do, after the last message: {@link
-     * io.mpreg.api.ErrorCode#LIMIT_REACHED} if its listener was too slow for {@link
-     * SlowConsumerPolicy#DISCONNECT}, {@link io.mpreg.api.ErrorCode#CONFLICT} if another subscriber
-     * has taken over its durable name. It is not put in place again then, not by a reconnection
-     * either.
+     * Returns a stage that completes when the subscription ends. It completes normally if the
+     * subscriber ends or replaces the subscription, or if the client or node stops.
      *
-     * <p>What is attached runs on a thread for listeners, or on the one that ends the subscription.
+     * <p>If the node ends the subscription, the stage fails after the last message with an {@link
+     * io.mpreg.api.MpregException} that gives cause and remedy: {@link
+     * io.mpreg.api.ErrorCode#LIMIT_REACHED} if the listener was too slow for {@link
+     * SlowConsumerPolicy#DISCONNECT}, {@link io.mpreg.api.ErrorCode#CONFLICT} if another subscriber
+     * took over the durable name. Such a subscription is not restored, not even by a reconnection.
+     *
+     * <p>Dependent actions run on a listener thread, or on the thread that ends the subscription.
      */
     CompletionStage<Void> ended();
 
     /**
-     * Ends the subscription; nothing is delivered after this returned, unless the listener calls it
-     * itself: then its present call is the last one. A subscription with a durable name goes on to
-     * collect messages.
+     * Ends the subscription; nothing is delivered after this returns. If the listener itself calls
+     * this, its current call is the last. A durable name continues to collect messages.
      *
-     * @return false if it had ended before
+     * @return false if the subscription had already ended
      */
     boolean unsubscribe();
 

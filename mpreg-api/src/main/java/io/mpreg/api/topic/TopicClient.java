@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes to topics and subscribes to patterns of them.
+ * Publishes to topics and subscribes to topic patterns.
  *
  * <pre>{@code
  * Subscription all = mpreg.topics().subscribe("orders.*.created", Order.class,
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * all.close();
  * }</pre>
  *
- * <p>A topic is 1 to 32 segments joined by dots. In a pattern a segment may be {@code *}, which
- * stands for one segment, or {@code #}, which stands for any number of them. Events of the node, on
- * topics below {@code mpreg.}, come only to patterns whose first segment is {@code mpreg}.
+ * <p>A topic is 1 to 32 segments joined by dots. In a pattern, {@code *} matches one segment and
+ * {@code #} any number of segments. The node's events, on topics below {@code mpreg.}, match only
+ * patterns whose first segment is {@code mpreg}.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Listeners run on threads of the server,
+ * <p><b>Threads.</b> Safe for use by any number of threads. Listeners run on the server's threads,
  * one message of a subscription at a time.
  *
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} for an invalid topic or pattern,
@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TopicClient {
 
-    /** Publishes a value and returns when the node has handed it to everyone it matched. */
+    /** Publishes a value and returns when the node has handed it to all matching receivers. */
     default PublishReceipt publish(String topic, @Nullable Object payload) {
         return publish(Publication.on(topic).payload(payload));
     }
 
-    /** Publishes and returns when the node has handed the message to everyone it matched. */
+    /** Publishes a message and returns when the node has handed it to all matching receivers. */
     PublishReceipt publish(Publication publication);
 
     /** Publishes without waiting. */
@@ -50,15 +50,15 @@ public interface TopicClient {
     /**
      * Subscribes.
      *
-     * @param type what payloads are converted to, in the subscriber's class loader; {@code
-     *     Payload.class} for the bytes as they come
+     * @param type the type that payloads are converted to, in the subscriber's class loader; {@code
+     *     Payload.class} for the raw bytes
      */
     <T> Subscription subscribe(SubscriptionSpec spec, Type type, MessageListener<T> listener);
 
     /**
-     * The newest message of each topic that matches.
+     * Returns the newest message of each matching topic.
      *
-     * @param limit how many at the most, at least 1
+     * @param limit the maximum number of messages, at least 1
      */
     List<Message<Payload>> latest(String pattern, int limit);
 }

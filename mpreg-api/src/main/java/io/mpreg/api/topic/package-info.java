@@ -1,4 +1,7 @@
-/** Publishing to topics and subscribing to patterns. For application developers. */
+/**
+ * Publishing to topics and subscribing to patterns. Application developers use it. Start at {@link
+ * io.mpreg.api.topic.TopicClient}.
+ */
 @NullMarked
 package io.mpreg.api.topic;
 

@@ -3,30 +3,29 @@ package io.mpreg.engine.pubsub;
 import io.mpreg.engine.pubsub.publish.Publisher;
 
 /**
- * Publications that come in one go, such as those of one frame: nobody else's message comes between
- * them, listeners are seen to when all of them are in the mailboxes, and all have one time, so that
- * they cost little each.
+ * Groups publications, such as those of one frame, to lower their cost. They share one timestamp,
+ * no other message comes between them, and delivery starts after the last one.
  *
- * <p>Whoever begins one ends it soon, on the same thread, and does nothing else meanwhile than to
- * publish: other publishers wait.
+ * <p>Other publishers wait during a burst. The thread that begins it must do nothing but publish,
+ * and must end it soon.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class Burst {
 
-    private final Publisher publishing;
+    private final Publisher publisher;
 
-    Burst(Publisher publishing) {
-        this.publishing = publishing;
+    Burst(Publisher publisher) {
+        this.publisher = publisher;
     }
 
-    /** Waits until no other message is on its way to mailboxes. */
+    /** Begins a burst, after waiting for the sequencer lock. */
     public void begin() {
-        publishing.begin();
+        publisher.begin();
     }
 
-    /** Lets others publish, and has what was published delivered. */
+    /** Ends the burst and starts the delivery of its messages. */
     public void end() {
-        publishing.end();
+        publisher.end();
     }
 }

@@ -40,10 +40,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pub/sub of one node: takes messages from publishers and brings them to subscriptions.
+ * The pub/sub system of one node: takes messages from publishers and delivers them to
+ * subscriptions.
  *
- * <p>A message is handed to every subscription on its publisher's thread, which waits for nobody,
- * and from there to the listener on the subscriber's executor: one hop, in order.
+ * <p>The publisher's thread hands a message to each subscription without waiting. The subscriber's
+ * executor then calls the listener, in order, so there is at most one thread hop.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  *
@@ -53,11 +54,11 @@ public final class Exchange implements AutoCloseable {
 
     private static final Duration SWEEP = Duration.ofSeconds(30);
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Backlog backlog;
     private final Subscriptions subscriptions;
     private final DurableNames durables;
-    private final Publisher publishing;
+    private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final Burst burst;
     private volatile @Nullable Function<ClientContext, QueueClient> queues;
@@ -81,10 +82,10 @@ public final class Exchange implements AutoCloseable {
     }
 
     /**
-     * A node's pub/sub that puts the durable names in place which a store has kept.
+     * Creates an exchange and restores the durable names from a store.
      *
-     * @param store where durable names survive a restart; closed with this
-     * @param memory what the messages are booked on that are kept on the heap
+     * @param store the store of persistent names; closed with the exchange
+     * @param memory the budget for messages on the heap
      */
     public Exchange(
             PubSubSettings settings,
@@ -95,69 +96,71 @@ public final class Exchange implements AutoCloseable {
             Monitor monitor,
             DurableStore store,
             MemoryBudget memory) {
-        this.hub = new ExchangeContext(settings, node, platform, ulids, router, monitor, memory);
-        this.backlog = new Backlog(settings, platform.clock(), hub.sequencer, memory);
-        this.subscriptions = new Subscriptions(hub);
-        this.durables = new DurableNames(hub, subscriptions, store);
-        this.publishing =
+        this.shared = new ExchangeContext(settings, node, platform, ulids, router, monitor, memory);
+        this.backlog = new Backlog(settings, platform.clock(), shared.sequencer, memory);
+        this.subscriptions = new Subscriptions(shared);
+        this.durables = new DurableNames(shared, subscriptions, store);
+        this.publisher =
                 new Publisher(
-                        hub, backlog, new MemoryPressure(hub, backlog, subscriptions::stream));
-        this.guaranteed = new GuaranteedPublisher(hub, publishing);
-        this.burst = new Burst(publishing);
+                        shared,
+                        backlog,
+                        new MemoryPressure(shared, backlog, subscriptions::stream));
+        this.guaranteed = new GuaranteedPublisher(shared, publisher);
+        this.burst = new Burst(publisher);
         durables.restore();
         sweepLater();
     }
 
     /**
-     * Sends publications that are to be kept to the queues that are bound to their topics, from now
-     * on. To be called once, before there are clients.
+     * Connects the queues, so that guaranteed publications reach those bound to their topics. Call
+     * it once, before there are clients.
      *
-     * @param client the node's queues for a client of them, which makes no queue by sending to it
+     * @param client creates a queue client that does not create queues by sending to them
      */
     public void keepPublicationsIn(Function<ClientContext, QueueClient> client) {
         queues = client;
     }
 
-    /** Pub/sub for one client; subscription ids belong to what this returns. */
+    /** Creates a client with its own namespace of subscription ids. */
     public TopicClient client(ClientContext context) {
-        return new ExchangeClient(this, publishing, guaranteed, context);
+        return new ExchangeClient(this, publisher, guaranteed, context);
     }
 
-    /** Lets clients publish several messages in one go. */
+    /** Returns the means to publish several messages as one burst. */
     public Burst burst() {
         return burst;
     }
 
-    /** What was done since the start. */
+    /** Returns the counts since the start. */
     public ExchangeStatistics statistics() {
-        hub.events.sweep.flush();
+        shared.events.sweep.flush();
         return new ExchangeStatistics(
-                hub.events.published.get(),
-                hub.events.delivered.sum(),
-                hub.events.failed.sum(),
-                hub.events.unreadable.sum(),
-                hub.events.unsaved.sum(),
-                hub.events.drops.counts(),
+                shared.events.published.get(),
+                shared.events.delivered.sum(),
+                shared.events.failed.sum(),
+                shared.events.unreadable.sum(),
+                shared.events.unsaved.sum(),
+                shared.events.drops.counts(),
                 subscriptions.size(),
                 backlog.messages(),
                 backlog.bytes());
     }
 
-    /** The last messages that subscribers did not get, the oldest first. */
+    /** Returns the most recent drops, oldest first. */
     public List<Drop> drops() {
-        hub.events.sweep.flush();
-        return hub.events.drops.last();
+        shared.events.sweep.flush();
+        return shared.events.drops.last();
     }
 
-    /** Ends every subscription; no listener is at work when this returns. */
+    /** Ends every subscription; no listener is running when this returns. */
     @Override
     public void close() {
-        hub.close();
+        shared.close();
         subscriptions.closeAll();
         durables.close();
     }
 
-    /** The queues of the node for a client; empty if it has none. */
+    /** Creates a queue client for a publisher; empty if the node has no queues. */
     Optional<QueueClient> queues(ClientContext context) {
         Function<ClientContext, QueueClient> known = queues;
         return known == null
@@ -171,18 +174,18 @@ public final class Exchange implements AutoCloseable {
                                         context.callbacks())));
     }
 
-    /** What a subscriber asks for, checked as far as it is not a matter of what is there. */
+    /** Validates a spec, as far as that does not depend on existing subscriptions. */
     SubscriptionTerms terms(ClientContext context, SubscriptionSpec spec) {
-        hub.checkOpen();
-        SubscriptionTerms terms = SubscriptionTerms.of(spec, hub.settings);
+        shared.checkOpen();
+        SubscriptionTerms terms = SubscriptionTerms.of(spec, shared.settings);
         terms.check(context.caller());
         return terms;
     }
 
     /**
-     * Subscribes; what is refused changes nothing.
+     * Subscribes; a refused request changes nothing.
      *
-     * @param before the subscription whose place it takes; null if there is none
+     * @param before the subscription to replace; null for none
      */
     SubscriptionHandle subscribe(
             ClientContext context,
@@ -191,29 +194,29 @@ public final class Exchange implements AutoCloseable {
             Type type,
             MessageListener<Object> listener,
             @Nullable SubscriptionHandle before) {
-        String id = spec.id().orElseGet(() -> hub.ulids.next().toString());
-        ListenerAdapter outlet = new ListenerAdapter(hub, context, id, type, listener);
+        String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
+        ListenerAdapter adapter = new ListenerAdapter(shared, context, id, type, listener);
         BacklogReplay replay = new BacklogReplay(backlog, spec, terms);
-        SubscriptionHandle place =
+        SubscriptionHandle handle =
                 spec.durable().isPresent()
                         ? durables.attach(
                                 owner(context.caller()) + '\n' + spec.durable().get(),
                                 spec,
                                 terms,
-                                outlet,
+                                adapter,
                                 replay,
                                 before)
-                        : open(spec, terms, outlet, replay, before);
-        if (hub.isClosed()) {
+                        : open(spec, terms, adapter, replay, before);
+        if (shared.isClosed()) {
             subscriptions.closeAll();
-            hub.checkOpen();
+            shared.checkOpen();
         }
-        return place;
+        return handle;
     }
 
     List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
-        hub.checkOpen();
-        long now = hub.platform.clock().millis();
+        shared.checkOpen();
+        long now = shared.platform.clock().millis();
         List<UnifiedMessage> newest = backlog.latest(new PatternSet(List.of(pattern)), limit);
         newest.removeIf(message -> message.deadline() <= now);
         return newest;
@@ -222,25 +225,27 @@ public final class Exchange implements AutoCloseable {
     private SubscriptionHandle open(
             SubscriptionSpec spec,
             SubscriptionTerms terms,
-            ListenerAdapter outlet,
+            ListenerAdapter adapter,
             BacklogReplay replay,
             @Nullable SubscriptionHandle before) {
         Subscriber known = before == null ? null : before.nonDurable();
         if (before != null && known != null) {
             OptionalInt replayed =
-                    subscriptions.replace(known, before.listener(), spec, terms, outlet, replay);
+                    subscriptions.replace(known, before.listener(), spec, terms, adapter, replay);
             if (replayed.isPresent()) {
                 return new SubscriptionHandle(
-                        outlet, known, replayed.getAsInt(), false, subscriptions.leaving());
+                        adapter, known, replayed.getAsInt(), false, subscriptions.leaving());
             }
         }
         subscriptions.reserveSlot(before);
         if (before != null) {
             before.unsubscribe();
         }
-        Subscriber subscriber = new Subscriber(hub, terms, outlet, null, subscriptions.closing());
+        Subscriber subscriber =
+                new Subscriber(shared, terms, adapter, null, subscriptions.closing());
         int replayed = subscriptions.open(subscriber, spec, replay, null);
-        return new SubscriptionHandle(outlet, subscriber, replayed, false, subscriptions.leaving());
+        return new SubscriptionHandle(
+                adapter, subscriber, replayed, false, subscriptions.leaving());
     }
 
     private static String owner(Caller caller) {
@@ -251,12 +256,12 @@ public final class Exchange implements AutoCloseable {
     }
 
     private void sweepLater() {
-        hub.platform.timers().schedule(SWEEP, this::sweep);
+        shared.platform.timers().schedule(SWEEP, this::sweep);
     }
 
     private void sweep() {
-        if (!hub.isClosed()) {
-            hub.platform.workers().execute(backlog::sweep);
+        if (!shared.isClosed()) {
+            shared.platform.workers().execute(backlog::sweep);
             sweepLater();
         }
     }

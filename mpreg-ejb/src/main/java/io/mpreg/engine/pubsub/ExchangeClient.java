@@ -30,14 +30,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes and subscribes on behalf of one client; subscription ids belong to it.
+ * Publishes and subscribes for one client, and tracks that client's subscription ids.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class ExchangeClient implements TopicClient {
 
-    /** At how many ids those are forgotten whose subscriptions have ended. */
-    private static final int TIDY_FROM = 64;
+    /** Minimum number of ids at which ended subscriptions are purged. */
+    private static final int MIN_PURGE_SIZE = 64;
 
     private final Exchange exchange;
     private final Publisher publisher;
@@ -46,8 +46,8 @@ final class ExchangeClient implements TopicClient {
     private final Map<String, SubscriptionHandle> subscriptions = new ConcurrentHashMap<>();
     private volatile Optional<QueueClient> queues = Optional.empty();
 
-    /** With how many subscriptions those that are over are looked for. */
-    private volatile int tidyAt = TIDY_FROM;
+    /** Number of ids at which the next purge runs. */
+    private volatile int purgeAt = MIN_PURGE_SIZE;
 
     ExchangeClient(
             Exchange exchange,
@@ -72,7 +72,7 @@ final class ExchangeClient implements TopicClient {
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
         try {
             if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-                return shown(guaranteed.publish(context, queues(), publication, false));
+                return onCallbacks(guaranteed.publish(context, queues(), publication, false));
             }
             return CompletableFuture.completedFuture(
                     publisher.publish(context, publication, false));
@@ -90,7 +90,7 @@ final class ExchangeClient implements TopicClient {
         return known;
     }
 
-    /* An interrupt does not end it, since the outcome would be lost. */
+    /* Waits uninterruptibly, because the outcome would otherwise be lost. */
     private static PublishReceipt await(CompletableFuture<PublishReceipt> outcome) {
         try {
             return outcome.join();
@@ -99,33 +99,33 @@ final class ExchangeClient implements TopicClient {
         }
     }
 
-    /* What follows on it runs where the listeners of the publisher do, not where it was stored. */
-    private CompletionStage<PublishReceipt> shown(CompletableFuture<PublishReceipt> outcome) {
-        CompletableFuture<PublishReceipt> shown = new CompletableFuture<>();
-        Runnable show =
+    /* Moves dependent actions from the storage thread to the publisher's callback executor. */
+    private CompletionStage<PublishReceipt> onCallbacks(CompletableFuture<PublishReceipt> outcome) {
+        CompletableFuture<PublishReceipt> onCallbacks = new CompletableFuture<>();
+        Runnable complete =
                 () -> {
                     try {
-                        shown.complete(await(outcome));
+                        onCallbacks.complete(await(outcome));
                     } catch (RuntimeException e) {
-                        shown.completeExceptionally(e);
+                        onCallbacks.completeExceptionally(e);
                     }
                 };
         outcome.whenComplete(
                 (receipt, failure) -> {
                     try {
-                        context.callbacks().execute(show);
+                        context.callbacks().execute(complete);
                     } catch (RuntimeException e) {
-                        // The publisher stops; nobody waits but itself.
-                        show.run();
+                        // The publisher is stopping, so this delays only the publisher.
+                        complete.run();
                     }
                 });
-        return shown;
+        return onCallbacks;
     }
 
     @Override
     public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
-        @SuppressWarnings("unchecked") // the codec makes what the type says
+        @SuppressWarnings("unchecked") // the codec returns the given type
         MessageListener<Object> any = (MessageListener<Object>) listener;
         SubscriptionTerms terms = exchange.terms(context, spec);
         if (spec.id().isEmpty()) {
@@ -133,17 +133,17 @@ final class ExchangeClient implements TopicClient {
         }
         String id = spec.id().get();
         SubscriptionHandle before = subscriptions.get(id);
-        SubscriptionHandle place = exchange.subscribe(context, spec, terms, type, any, before);
-        SubscriptionHandle replaced = subscriptions.put(id, place);
+        SubscriptionHandle handle = exchange.subscribe(context, spec, terms, type, any, before);
+        SubscriptionHandle replaced = subscriptions.put(id, handle);
         if (replaced != before) {
-            // Another thread was quicker under that id.
+            // Another thread subscribed under this id meanwhile.
             end(replaced);
         }
-        if (subscriptions.size() >= tidyAt) {
+        if (subscriptions.size() >= purgeAt) {
             subscriptions.values().removeIf(SubscriptionHandle::isOver);
-            tidyAt = Math.max(TIDY_FROM, 2 * subscriptions.size());
+            purgeAt = Math.max(MIN_PURGE_SIZE, 2 * subscriptions.size());
         }
-        return place;
+        return handle;
     }
 
     @Override
@@ -165,9 +165,9 @@ final class ExchangeClient implements TopicClient {
                 .toList();
     }
 
-    private static void end(@Nullable SubscriptionHandle place) {
-        if (place != null) {
-            place.unsubscribe();
+    private static void end(@Nullable SubscriptionHandle handle) {
+        if (handle != null) {
+            handle.unsubscribe();
         }
     }
 }

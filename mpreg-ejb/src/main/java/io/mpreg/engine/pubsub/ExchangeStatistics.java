@@ -4,18 +4,18 @@ import io.mpreg.engine.pubsub.spi.DropReason;
 import java.util.Map;
 
 /**
- * What the exchange did since the start.
+ * The counts of an exchange since its start.
  *
- * @param published messages taken from publishers
- * @param delivered messages taken by listeners
+ * @param published messages accepted from publishers
+ * @param delivered messages delivered to listeners
  * @param failed messages whose listener threw
  * @param unreadable messages whose payload could not be converted
- * @param unsaved messages that wait or waited for a persistent durable name in memory only, because
- *     its store did not take them
+ * @param unsaved messages that a persistent name held only in memory, because its store refused
+ *     them
  * @param dropped messages that subscribers did not get, by reason
- * @param subscriptions subscriptions that are in place
- * @param backlogMessages messages kept for replay
- * @param backlogBytes about how many bytes these take
+ * @param subscriptions active subscriptions
+ * @param backlogMessages messages retained for replay
+ * @param backlogBytes approximate size of the backlog
  */
 public record ExchangeStatistics(
         long published,

@@ -4,10 +4,10 @@ import io.mpreg.engine.topic.TopicName;
 import java.util.Optional;
 
 /**
- * A party that says who may not receive messages on the topics under which it is filed.
+ * An interest that denies receivers the topics for which it is registered.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Its answers do not change while it is
- * filed; another answer is another rule.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Its answers must not change while it is
+ * registered; register a new rule instead.
  */
 public interface AccessRule extends Interest {
 
@@ -16,6 +16,6 @@ public interface AccessRule extends Interest {
         return InterestKind.ACCESS_RULE;
     }
 
-    /** Why a party may not receive messages on a topic, in words for people; empty if it may. */
+    /** Returns the human-readable reason for denying a receiver a topic; empty if it is allowed. */
     Optional<String> denies(TopicName topic, Interest receiver);
 }

@@ -4,9 +4,9 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 
 /**
- * The events of the node as they are shown to users who have no right to look at what concerns
- * others: that something happened, and where, but not the data. Events about a user's own messages
- * and calls name the user in the header {@link Headers#PRINCIPAL}, and are shown whole.
+ * Redacts control events for users who may not see other users' data: the topic stays, and the
+ * payload is removed. Events about a user's own messages and calls name that user in the header
+ * {@link Headers#PRINCIPAL}, and are shown in full.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -16,7 +16,7 @@ public final class ControlView {
 
     private ControlView() {}
 
-    /** A message as a user without that right sees it. */
+    /** Returns a message as a restricted user sees it. */
     public static UnifiedMessage of(UnifiedMessage message, String principal) {
         if (!message.topic().isControl()) {
             return message;
@@ -27,7 +27,7 @@ public final class ControlView {
                 : message.with(NOTHING, message.headers().without(Headers.PRINCIPAL));
     }
 
-    /** The headers of an event: what it belongs to, and whose it is. */
+    /** Returns the headers of an event, with its correlation id and user. */
     public static Headers headers(String correlationId, String principal) {
         Headers headers = Headers.of(Headers.CORRELATION_ID, correlationId);
         return principal.isEmpty() ? headers : headers.with(Headers.PRINCIPAL, principal);

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * Makes explanations of what the router decides: for the messages that some operation sends, so
- * that nobody is named whom none reaches.
+ * Explains the router's decisions. An explanation lists only receivers that a real operation
+ * reaches.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -24,49 +24,47 @@ final class Explainer {
     private final NodeInfo node;
     private final BiFunction<TopicName, MessageKind, RouteSelection> decision;
 
-    /**
-     * @param decision what the router decides about a message
-     */
+    /** Creates an explainer that asks the router through {@code decision}. */
     Explainer(NodeInfo node, BiFunction<TopicName, MessageKind, RouteSelection> decision) {
         this.node = node;
         this.decision = decision;
     }
 
     /**
-     * Who would receive a message.
+     * Explains the route of a message.
      *
-     * @param kind a publication if none is given
-     * @param guarantee with every one but FIRE_AND_FORGET a publication reaches queues as well
+     * @param kind the message kind; a publication if empty
+     * @param guarantee any guarantee but FIRE_AND_FORGET takes a publication to queues as well
      */
     Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee) {
         MessageKind asked = kind.orElse(MessageKind.PUBSUB);
-        boolean kept =
+        boolean guaranteed =
                 asked == MessageKind.PUBSUB
                         && guarantee != Guarantee.FIRE_AND_FORGET
                         && !topic.isControl();
         RouteSelection first = decision.apply(topic, asked);
         List<RouteSelection> all = new ArrayList<>(List.of(first));
-        if (kept) {
+        if (guaranteed) {
             all.add(decision.apply(topic, MessageKind.QUEUE));
         }
         List<Explanation.Receiver> receivers = new ArrayList<>();
-        Set<Interest> told = new HashSet<>();
+        Set<Interest> listed = new HashSet<>();
         double latency = 0;
         for (RouteSelection selection : all) {
             RouteResult result = selection.result(0);
             latency = Math.max(latency, result.estimatedLatencyMs());
             for (Target target : result.targets()) {
-                if (told.add(target.interest())) {
+                if (listed.add(target.interest())) {
                     receivers.add(receiver(target));
                 }
             }
         }
-        // Of queues the second decision tells more.
+        // Go backwards: the second selection has the more specific reasons for queues.
         List<Explanation.Exclusion> excluded = new ArrayList<>();
         for (int i = all.size() - 1; i >= 0; i--) {
             for (RouteSelection.Excluded out : all.get(i).excluded()) {
-                boolean isOther = kept && i > 0 && out.match().interest().kind() != QUEUE;
-                if (!isOther && told.add(out.match().interest())) {
+                boolean isOther = guaranteed && i > 0 && out.match().interest().kind() != QUEUE;
+                if (!isOther && listed.add(out.match().interest())) {
                     excluded.add(exclusion(out));
                 }
             }

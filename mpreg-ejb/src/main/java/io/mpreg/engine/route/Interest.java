@@ -4,7 +4,8 @@ import io.mpreg.api.MpregSystem;
 import java.util.Optional;
 
 /**
- * A party that cares about topics: filed in the router under patterns, found by topic.
+ * A subscription, binding, provider or rule that is registered in the router by pattern and found
+ * by topic.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. Compared by identity.
  */
@@ -12,25 +13,25 @@ public interface Interest {
 
     InterestKind kind();
 
-    /** Its id within its system: a subscription, a queue, a provider, a rule. */
+    /** Returns the id of the subscription, queue, provider or rule. */
     String id();
 
-    /** The system that it belongs to. */
+    /** Returns the system that it belongs to. */
     default MpregSystem system() {
         return kind().system();
     }
 
-    /** What else there is to know of how it receives messages, in words for people. */
+    /** Returns human-readable details on its delivery, for explanations. */
     default Optional<String> remark() {
         return Optional.empty();
     }
 
-    /** Why it takes nothing at present, in words for people; empty if it does. */
+    /** Returns the human-readable reason why it takes no messages now; empty if it is enabled. */
     default Optional<String> disabled() {
         return Optional.empty();
     }
 
-    /** How it can be reached. Does not change while it is filed. */
+    /** Returns its location, which must not change while it is registered. */
     default Reach reach() {
         return Reach.LOCAL;
     }

@@ -2,7 +2,7 @@ package io.mpreg.engine.route;
 
 import io.mpreg.api.MpregSystem;
 
-/** What kinds of parties are filed in the one topic table. */
+/** The kinds of interests in the topic table. */
 public enum InterestKind {
     SUBSCRIPTION(MpregSystem.PUBSUB),
     QUEUE_BINDING(MpregSystem.QUEUE),
@@ -18,7 +18,7 @@ public enum InterestKind {
         this.system = system;
     }
 
-    /** The system that parties of this kind belong to. */
+    /** Returns the system that interests of this kind belong to. */
     public MpregSystem system() {
         return system;
     }

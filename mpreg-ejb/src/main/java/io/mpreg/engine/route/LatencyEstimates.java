@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long messages take in each lane: an exponentially weighted mean of what was measured.
+ * The latency of each traffic class, as an exponentially weighted mean of measurements.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -12,7 +12,7 @@ final class LatencyEstimates {
 
     private static final double SMOOTHING = 0.1;
 
-    /** How far an estimate has to move for what was decided by it to be decided anew. */
+    /** Relative change of an estimate that invalidates the cached routes. */
     private static final double NOTABLE = 0.25;
 
     private static final int CLASSES = TrafficClass.values().length;
@@ -22,26 +22,26 @@ final class LatencyEstimates {
     private final AtomicLong version = new AtomicLong();
 
     LatencyEstimates() {
-        for (TrafficClass lane : TrafficClass.values()) {
-            means.set(lane.ordinal(), Double.doubleToLongBits(lane.initialMs()));
-            relied.set(lane.ordinal(), Double.doubleToLongBits(lane.initialMs()));
+        for (TrafficClass trafficClass : TrafficClass.values()) {
+            means.set(trafficClass.ordinal(), Double.doubleToLongBits(trafficClass.initialMs()));
+            relied.set(trafficClass.ordinal(), Double.doubleToLongBits(trafficClass.initialMs()));
         }
     }
 
-    double millis(TrafficClass lane) {
-        return Double.longBitsToDouble(means.get(lane.ordinal()));
+    double millis(TrafficClass trafficClass) {
+        return Double.longBitsToDouble(means.get(trafficClass.ordinal()));
     }
 
-    /** Grows when an estimate has moved notably. */
+    /** Returns a number that grows whenever an estimate has changed notably. */
     long version() {
         return version.get();
     }
 
-    void measured(TrafficClass lane, double millis) {
+    void measured(TrafficClass trafficClass, double millis) {
         if (!(millis >= 0) || Double.isInfinite(millis)) {
             return;
         }
-        int at = lane.ordinal();
+        int at = trafficClass.ordinal();
         double mean =
                 Double.longBitsToDouble(
                         means.accumulateAndGet(

@@ -2,7 +2,7 @@ package io.mpreg.engine.route;
 
 import java.util.EnumSet;
 
-/** What kind of message it is; that decides which kinds of parties it can reach. */
+/** The kind of a message, which decides the kinds of interests that it can reach. */
 public enum MessageKind {
     RPC(InterestKind.PROVIDER),
     PUBSUB(
@@ -19,7 +19,7 @@ public enum MessageKind {
     FEDERATION(InterestKind.FEDERATION_RULE, InterestKind.HANDLER),
     /** Events of the node itself, on topics below {@code mpreg.}. */
     CONTROL(InterestKind.SUBSCRIPTION, InterestKind.HANDLER, InterestKind.CACHE_RULE),
-    /** For everyone in all four systems. */
+    /** Messages for the receivers of all four systems. */
     DATA(
             InterestKind.SUBSCRIPTION,
             InterestKind.QUEUE_BINDING,
@@ -28,13 +28,14 @@ public enum MessageKind {
             InterestKind.FEDERATION_RULE,
             InterestKind.HANDLER);
 
+    @SuppressWarnings("ImmutableEnumChecker") // never modified or exposed
     private final EnumSet<InterestKind> reaches;
 
     MessageKind(InterestKind first, InterestKind... more) {
         reaches = EnumSet.of(first, more);
     }
 
-    /** Whether messages of this kind can reach parties of that kind. */
+    /** Returns whether messages of this kind can reach interests of that kind. */
     public boolean reaches(InterestKind kind) {
         return reaches.contains(kind);
     }

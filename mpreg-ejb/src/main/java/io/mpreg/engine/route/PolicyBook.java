@@ -8,28 +8,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The routing policies of a node by name: those of its configuration, and those that operators put.
+ * The routing policies of a node by name, from its configuration and from operators.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class PolicyBook {
 
-    /** How many policies there may be. */
     static final int MAX_POLICIES = 1_000;
 
     /**
-     * A policy and its place.
+     * A policy with its order and origin.
      *
-     * @param order lower ones come first; among equals those that have been there longer
+     * @param order the rank, lowest first; among equals the older policy comes first
      */
     public record Entry(RoutingPolicy policy, int order, Source source) {}
 
     private final UnifiedRouter router;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-    /**
-     * @param configured those that are in force from the beginning
-     */
+    /** Creates the book and activates the configured policies. */
     public PolicyBook(UnifiedRouter router, List<Entry> configured) {
         this.router = router;
         configured.forEach(entry -> entries.put(entry.policy.id(), entry));
@@ -37,9 +34,9 @@ public final class PolicyBook {
     }
 
     /**
-     * Puts a policy in force, in place of one of the same id.
+     * Activates a policy, replacing any policy with the same id.
      *
-     * @return whether there was none
+     * @return whether the id is new
      */
     public synchronized boolean put(Entry entry) {
         String id = entry.policy.id();
@@ -52,7 +49,7 @@ public final class PolicyBook {
         return created;
     }
 
-    /** Takes a policy back; returns whether there was one. */
+    /** Removes a policy; returns whether it existed. */
     public synchronized boolean remove(String id) {
         boolean removed = entries.remove(id) != null;
         if (removed) {
@@ -61,7 +58,7 @@ public final class PolicyBook {
         return removed;
     }
 
-    /** The policies in the order in which they are looked at. */
+    /** Returns the policies in the order in which they are matched. */
     public synchronized List<Entry> entries() {
         return entries.values().stream().sorted(Comparator.comparingInt(Entry::order)).toList();
     }

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The policies in their order.
+ * The ordered routing policies, indexed by pattern.
  *
  * <p><b>Threads.</b> Immutable.
  */
 final class PolicyTable {
 
-    /** A policy and its place in the order. */
+    /** A policy with its rank. */
     record Ranked(int rank, RoutingPolicy policy) {}
 
     private final List<RoutingPolicy> list;
@@ -22,12 +22,12 @@ final class PolicyTable {
     private final Ranked fallback;
     private final boolean byPriority;
 
-    PolicyTable(List<RoutingPolicy> list, RoutingPolicy otherwise) {
+    PolicyTable(List<RoutingPolicy> list, RoutingPolicy fallback) {
         this.list = List.copyOf(list);
         for (int i = 0; i < list.size(); i++) {
             table.add(list.get(i).pattern(), new Ranked(i, list.get(i)));
         }
-        this.fallback = new Ranked(Integer.MAX_VALUE, otherwise);
+        this.fallback = new Ranked(Integer.MAX_VALUE, fallback);
         this.byPriority = list.stream().anyMatch(policy -> !policy.priorities().isEmpty());
     }
 
@@ -35,12 +35,12 @@ final class PolicyTable {
         return list;
     }
 
-    /** Whether a message's priority matters. */
+    /** Returns whether a message's priority matters. */
     boolean byPriority() {
         return byPriority;
     }
 
-    /** The first policy that fits. */
+    /** Returns the first matching policy. */
     Ranked first(TopicName topic, MessageKind kind, Priority priority) {
         if (list.isEmpty()) {
             return fallback;
@@ -56,7 +56,7 @@ final class PolicyTable {
         return first[0];
     }
 
-    /** The ids of all, that of the one which applies otherwise included. */
+    /** Returns all policy ids, including that of the fallback. */
     List<String> ids() {
         List<String> ids = new ArrayList<>();
         list.forEach(policy -> ids.add(policy.id()));

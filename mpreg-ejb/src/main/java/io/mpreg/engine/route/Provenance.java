@@ -4,11 +4,11 @@ import io.mpreg.api.MpregSystem;
 import java.util.List;
 
 /**
- * Where a message comes from, and the way it has taken between clusters.
+ * The origin of a message and its path between clusters.
  *
- * @param system the system that made it
- * @param cluster the cluster where it was made
- * @param path the clusters it has passed, the first one first
+ * @param system the system that created it
+ * @param cluster the cluster where it was created
+ * @param path the clusters it has passed, in order
  */
 public record Provenance(MpregSystem system, String cluster, List<String> path) {
 
@@ -16,7 +16,7 @@ public record Provenance(MpregSystem system, String cluster, List<String> path) 
         path = List.copyOf(path);
     }
 
-    /** A message made here. */
+    /** Returns the provenance of a message that has passed no other cluster. */
     public static Provenance local(MpregSystem system, String cluster) {
         return new Provenance(system, cluster, List.of());
     }

@@ -3,14 +3,14 @@ package io.mpreg.engine.route;
 import java.util.List;
 
 /**
- * How a party can be reached.
+ * The location of an interest, and the path to it.
  *
- * @param node the node where it is; empty for this one
- * @param cluster the cluster of that node; empty for this one
- * @param path the nodes on the way, that one included; empty for this node
- * @param federationPath the clusters on the way, that one included; empty within this cluster
- * @param latencyMs how long the way takes, as measured, in milliseconds
- * @param cost what the way costs, without unit
+ * @param node the interest's node; empty for this node
+ * @param cluster the cluster of that node; empty for this cluster
+ * @param path the nodes on the path, including the last; empty for this node
+ * @param federationPath the clusters on the path, including the last; empty within this cluster
+ * @param latencyMs the measured latency in milliseconds
+ * @param cost the cost of the path, without unit
  * @param reliability the share of messages that arrive, 0 to 1
  */
 public record Reach(
@@ -22,7 +22,7 @@ public record Reach(
         double cost,
         double reliability) {
 
-    /** In this node. */
+    /** The location of interests on this node. */
     public static final Reach LOCAL = new Reach("", "", List.of(), List.of(), 0, 0, 1);
 
     public Reach {
@@ -34,7 +34,7 @@ public record Reach(
         return node.isEmpty() && cluster.isEmpty();
     }
 
-    /** How many clusters are passed. */
+    /** Returns the number of clusters on the path. */
     public int federationHops() {
         return federationPath.size();
     }

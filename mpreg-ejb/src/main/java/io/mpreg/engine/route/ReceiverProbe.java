@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a topic has an audience. That it has none is kept until something changes; that it has
- * one is found out each time, because who is disabled changes without notice.
+ * Checks whether a topic has a receiver. The absence of matching patterns is cached until a pattern
+ * changes. A match is rechecked each time, because receivers are disabled without notice.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -17,18 +17,18 @@ final class ReceiverProbe implements BooleanSupplier {
     private final TopicChanges changes;
     private final TopicName topic;
     private final Predicate<TopicName> matches;
-    private final BooleanSupplier question;
+    private final BooleanSupplier query;
     private volatile TopicChanges.@Nullable Mark nobody;
 
     ReceiverProbe(
             TopicChanges changes,
             TopicName topic,
             Predicate<TopicName> matches,
-            BooleanSupplier question) {
+            BooleanSupplier query) {
         this.changes = changes;
         this.topic = topic;
         this.matches = matches;
-        this.question = question;
+        this.query = query;
     }
 
     @Override
@@ -37,11 +37,11 @@ final class ReceiverProbe implements BooleanSupplier {
         if (known != null && changes.holds(known, topic)) {
             return false;
         }
-        // Before looking, so that no change is missed.
+        // Take the mark before matching, so that no change is missed.
         TopicChanges.Mark mark = changes.mark(topic);
         if (matches.test(topic)) {
             nobody = null;
-            return question.getAsBoolean();
+            return query.getAsBoolean();
         }
         nobody = mark;
         return false;

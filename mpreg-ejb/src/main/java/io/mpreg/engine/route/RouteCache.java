@@ -13,21 +13,21 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of the latest topics. A route that something has changed for is not found any more
- * from that moment on; all others stay.
+ * Caches the routes of recent topics. A change invalidates the affected routes immediately and
+ * leaves the others cached.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class RouteCache {
 
-    /** How things stood when a route was looked for, and when that was. */
+    /** The state of patterns and estimates, and the time, when a route was computed. */
     record Basis(TopicChanges.Mark mark, long estimates, long millis) {}
 
     /**
-     * A kept route.
+     * A cache entry.
      *
      * @param result the route
-     * @param disabled those who would be on it if they were not disabled
+     * @param disabled the interests that would be targets if they were enabled
      */
     record CachedRoute(
             RouteResult result,
@@ -35,7 +35,7 @@ final class RouteCache {
             Basis basis,
             RouteMeters.Counters counters) {}
 
-    /** For every so many targets more a route counts as one more, so that memory is bounded. */
+    /** Targets that weigh as much as one more route, so that memory stays bounded. */
     private static final int TARGETS = 64;
 
     private final Cache<Key, CachedRoute> routes;
@@ -52,80 +52,84 @@ final class RouteCache {
                 Caffeine.newBuilder()
                         .maximumWeight(settings.cacheRoutes())
                         .weigher(
-                                (Key key, CachedRoute kept) ->
-                                        1 + kept.result.targets().size() / TARGETS)
+                                (Key key, CachedRoute cached) ->
+                                        1 + cached.result.targets().size() / TARGETS)
                         .expireAfterWrite(settings.cacheTtl())
                         .ticker(clock::nanos)
                         .executor(Runnable::run)
                         .build();
     }
 
-    /** Something has changed for the topics that a pattern matches. */
+    /** Invalidates the routes of the topics that a pattern matches. */
     void changed(TopicPattern pattern) {
         changes.changed(pattern);
         recent.forget();
     }
 
-    /** Lets go of all routes: they hold their targets, also those that have gone. */
+    /** Evicts all routes, because stale ones still reference removed interests. */
     void clear() {
         recent.forget();
         routes.invalidateAll();
     }
 
-    /** What tells whether an answer about a topic still holds. */
+    /** Returns the change log that validates cached answers. */
     TopicChanges changes() {
         return changes;
     }
 
-    /** Asked before a route is looked for, so that no change is missed. */
+    /** Returns the current basis. Call it before computing a route, so that no change is missed. */
     Basis basis(TopicName topic) {
         return new Basis(changes.mark(topic), estimates.version(), clock.millis());
     }
 
-    /** The route of a message whose topic and kind say it all, if one like it came lately. */
+    /**
+     * Returns a valid route from the front cache, or null. Only for routes that depend on topic and
+     * kind alone.
+     */
     @Nullable CachedRoute recent(UnifiedMessage message) {
-        CachedRoute kept = recent.find(message);
-        return kept != null && isValid(kept, message.topic()) ? kept : null;
+        CachedRoute cached = recent.find(message);
+        return cached != null && isValid(cached, message.topic()) ? cached : null;
     }
 
-    /** Makes a kept route easy to find for the next message like this one. */
-    void remember(UnifiedMessage message, CachedRoute kept) {
-        recent.remember(message, kept);
+    /** Puts a route in the front cache. */
+    void remember(UnifiedMessage message, CachedRoute cached) {
+        recent.remember(message, cached);
     }
 
     @Nullable CachedRoute find(Key key, TopicName topic) {
-        CachedRoute kept = routes.getIfPresent(key);
-        if (kept == null) {
+        CachedRoute cached = routes.getIfPresent(key);
+        if (cached == null) {
             return null;
         }
-        if (!isValid(kept, topic)) {
-            routes.asMap().remove(key, kept);
+        if (!isValid(cached, topic)) {
+            routes.asMap().remove(key, cached);
             return null;
         }
-        return kept;
+        return cached;
     }
 
-    void put(Key key, CachedRoute kept) {
-        routes.put(key, kept);
+    void put(Key key, CachedRoute cached) {
+        routes.put(key, cached);
     }
 
     long size() {
         return routes.estimatedSize();
     }
 
-    private boolean isValid(CachedRoute kept, TopicName topic) {
-        if (kept.basis.estimates != estimates.version() || !changes.holds(kept.basis.mark, topic)) {
+    private boolean isValid(CachedRoute cached, TopicName topic) {
+        if (cached.basis.estimates != estimates.version()
+                || !changes.holds(cached.basis.mark, topic)) {
             return false;
         }
-        // Whether someone is disabled is asked anew each time: it changes without notice.
-        List<Target> targets = kept.result.targets();
+        // Interests are disabled and enabled without notice, so check them each time.
+        List<Target> targets = cached.result.targets();
         for (int i = 0; i < targets.size(); i++) {
             if (targets.get(i).interest().disabled().isPresent()) {
                 return false;
             }
         }
-        for (int i = 0; i < kept.disabled.size(); i++) {
-            Optional<String> disabled = kept.disabled.get(i).disabled();
+        for (int i = 0; i < cached.disabled.size(); i++) {
+            Optional<String> disabled = cached.disabled.get(i).disabled();
             if (disabled.isEmpty()) {
                 return false;
             }
@@ -133,7 +137,7 @@ final class RouteCache {
         return true;
     }
 
-    /** What a kept route is found by. */
+    /** The key of a cached route. */
     static final class Key {
 
         private static final int PRIORITIES = Priority.values().length;
@@ -158,18 +162,17 @@ final class RouteCache {
     }
 
     /**
-     * The kept routes of the topics that messages went to last, found without asking the clock: a
-     * message brings the time with it. All are let go when a pattern changes, so that nobody is
-     * held who has left.
+     * A small front cache that uses a message's timestamp instead of the clock. Any pattern change
+     * clears it, so that it holds no removed interest.
      *
-     * <p><b>Threads.</b> Safe for use by any number of threads. Two topics may fall on one place;
-     * then they take turns.
+     * <p><b>Threads.</b> Safe for use by any number of threads. Topics that share a slot evict each
+     * other.
      */
     private static final class RecentRoutes {
 
         private static final int SLOTS = 1 << 8;
 
-        private record Recent(TopicName topic, MessageKind kind, CachedRoute kept) {}
+        private record Recent(TopicName topic, MessageKind kind, CachedRoute cached) {}
 
         private final long lifeMillis;
         private volatile @Nullable AtomicReferenceArray<@Nullable Recent> slots;
@@ -178,7 +181,10 @@ final class RouteCache {
             this.lifeMillis = lifeMillis;
         }
 
-        /** The route of an earlier message of the same topic and kind; it may hold no longer. */
+        /**
+         * Returns the route of an earlier message with the same topic and kind; it may be stale.
+         */
+        @SuppressWarnings("ReferenceEquality") // identity is cheaper, and a miss is harmless
         @Nullable CachedRoute find(UnifiedMessage message) {
             AtomicReferenceArray<@Nullable Recent> all = slots;
             if (all == null) {
@@ -190,18 +196,17 @@ final class RouteCache {
                     || recent.kind != message.kind()) {
                 return null;
             }
-            long age = message.timestamp() - recent.kept.basis().millis();
-            return age >= 0 && age < lifeMillis ? recent.kept : null;
+            long age = message.timestamp() - recent.cached.basis().millis();
+            return age >= 0 && age < lifeMillis ? recent.cached : null;
         }
 
-        /** Keeps the route of a message. */
-        void remember(UnifiedMessage message, CachedRoute kept) {
+        void remember(UnifiedMessage message, CachedRoute cached) {
             AtomicReferenceArray<@Nullable Recent> all = slots;
             if (all == null) {
                 all = new AtomicReferenceArray<>(SLOTS);
                 slots = all;
             }
-            all.setRelease(slot(message), new Recent(message.topic(), message.kind(), kept));
+            all.setRelease(slot(message), new Recent(message.topic(), message.kind(), cached));
         }
 
         void forget() {

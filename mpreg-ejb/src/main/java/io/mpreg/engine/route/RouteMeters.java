@@ -20,18 +20,18 @@ final class RouteMeters {
     private static final long MAX_NANOS = 10_000_000_000L;
 
     /**
-     * What a route counts as.
+     * The properties by which routes are counted.
      *
      * @param kind the kind of the message
-     * @param systems those that it leads to, one bit each
-     * @param federated whether it leaves the cluster
+     * @param systems the target systems, one bit each
+     * @param federated whether the route leaves the cluster
      * @param fallback whether it stays although it should leave
-     * @param policy the id of the policy that was applied
+     * @param policy the id of the applied policy
      */
     private record Category(
             MessageKind kind, int systems, boolean federated, boolean fallback, String policy) {}
 
-    /** How many routes of one sort there were: so many are counted at once. */
+    /** The counts of one category, so that a route costs a single increment. */
     record Counters(LongAdder hits, LongAdder misses) {}
 
     private final Map<Category, Counters> byCategory = new ConcurrentHashMap<>();
@@ -44,28 +44,28 @@ final class RouteMeters {
         for (Target target : result.targets()) {
             systems |= 1 << target.interest().system().ordinal();
         }
-        Category sort =
+        Category category =
                 new Category(
                         kind,
                         systems,
                         result.federationRequired(),
                         !result.fallback().isEmpty(),
                         result.policy());
-        Counters known = byCategory.get(sort);
+        Counters known = byCategory.get(category);
         return known != null
                 ? known
                 : byCategory.computeIfAbsent(
-                        sort, s -> new Counters(new LongAdder(), new LongAdder()));
+                        category, s -> new Counters(new LongAdder(), new LongAdder()));
     }
 
-    /** Counts a route that was looked for. */
-    void miss(Counters tally) {
-        tally.misses.increment();
+    /** Counts a computed route. */
+    void miss(Counters counters) {
+        counters.misses.increment();
     }
 
-    /** Counts a route that was there. */
-    void hit(Counters tally) {
-        tally.hits.increment();
+    /** Counts a cached route. */
+    void hit(Counters counters) {
+        counters.hits.increment();
     }
 
     void computed(long nanos) {
@@ -75,9 +75,9 @@ final class RouteMeters {
     }
 
     /**
-     * What was counted.
+     * Returns the statistics.
      *
-     * @param policies the ids of the policies that there are
+     * @param policies the ids of the active policies
      */
     RouterStatistics read(List<String> policies, long cached) {
         Map<MessageKind, Long> kinds = new EnumMap<>(MessageKind.class);
@@ -95,18 +95,18 @@ final class RouteMeters {
         long fallbacks = 0;
         long hits = 0;
         for (Map.Entry<Category, Counters> entry : byCategory.entrySet()) {
-            Category sort = entry.getKey();
-            long kept = entry.getValue().hits.sum();
-            long all = kept + entry.getValue().misses.sum();
-            kinds.merge(sort.kind, all, Long::sum);
+            Category category = entry.getKey();
+            long cachedCount = entry.getValue().hits.sum();
+            long all = cachedCount + entry.getValue().misses.sum();
+            kinds.merge(category.kind, all, Long::sum);
             for (MpregSystem system : MpregSystem.values()) {
-                systems.merge(system, (sort.systems >> system.ordinal() & 1) * all, Long::sum);
+                systems.merge(system, (category.systems >> system.ordinal() & 1) * all, Long::sum);
             }
-            applied.merge(sort.policy, all, Long::sum);
-            local += sort.federated ? 0 : all;
-            federated += sort.federated ? all : 0;
-            fallbacks += sort.fallback ? all : 0;
-            hits += kept;
+            applied.merge(category.policy, all, Long::sum);
+            local += category.federated ? 0 : all;
+            federated += category.federated ? all : 0;
+            fallbacks += category.fallback ? all : 0;
+            hits += cachedCount;
         }
         long count = computed.sum();
         return new RouterStatistics(

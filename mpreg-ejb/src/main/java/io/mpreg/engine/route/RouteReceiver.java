@@ -1,6 +1,6 @@
 package io.mpreg.engine.route;
 
-/** A party that is handed the messages routed to it. */
+/** An interest that accepts the messages routed to it. */
 public interface RouteReceiver extends Interest {
 
     /**

@@ -3,17 +3,17 @@ package io.mpreg.engine.route;
 import java.util.List;
 
 /**
- * Where a message goes.
+ * The route of a message.
  *
- * @param targets everyone it reaches, each once
- * @param path the nodes on the way
- * @param federationPath the clusters on the way; empty if it stays in this one
- * @param cost what the way costs, without unit
- * @param estimatedLatencyMs how long it is likely to take, in milliseconds
- * @param routeId identifies the route in logs and monitoring
- * @param policy the id of the policy that was applied
+ * @param targets the receivers, each once
+ * @param path the nodes on the route
+ * @param federationPath the clusters on the route; empty if it stays in this cluster
+ * @param cost the cost of the route, without unit
+ * @param estimatedLatencyMs the estimated latency in milliseconds
+ * @param routeId the route's id in logs and monitoring
+ * @param policy the id of the applied policy
  * @param cached whether it came from the route cache
- * @param fallback why the route is local although it should have left the cluster; empty if not
+ * @param fallback the reason why the route could not leave the cluster; otherwise empty
  */
 public record RouteResult(
         List<Target> targets,
@@ -32,12 +32,12 @@ public record RouteResult(
         federationPath = List.copyOf(federationPath);
     }
 
-    /** Whether the message has to leave the cluster. */
+    /** Returns whether the message has to leave the cluster. */
     public boolean federationRequired() {
         return !federationPath.isEmpty();
     }
 
-    /** The same as it comes from the route cache. */
+    /** Returns a copy that is marked as cached. */
     RouteResult fromCache() {
         return new RouteResult(
                 targets,

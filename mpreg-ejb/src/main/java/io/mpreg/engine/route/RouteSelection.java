@@ -14,14 +14,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who receives a message: everyone whose pattern matches, without those for whom there is
- * a reason. The one place where this is decided, for messages and for explanations.
+ * Selects the receivers of a message from the interests whose patterns match. Dispatch and
+ * explanations both use this class, so they cannot disagree.
  *
- * <p><b>Threads.</b> One at a time; for one question.
+ * <p><b>Threads.</b> Confined to one thread and one query.
  */
 final class RouteSelection implements Consumer<RouteSelection.Entry> {
 
-    /** Someone who was left out. */
+    /** A matching interest that does not get the message. */
     record Excluded(Entry match, String reason) {}
 
     private static final int MAX_LINEAR_SEARCH = 16;
@@ -29,7 +29,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     private final NodeInfo node;
     private final RouterSettings settings;
     private final LatencyEstimates estimates;
-    private final Query question;
+    private final Query query;
     private final RoutingPolicy policy;
     private final List<Excluded> excluded = new ArrayList<>(0);
     private final List<AccessRule> rules = new ArrayList<>(0);
@@ -46,73 +46,73 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
             NodeInfo node,
             RouterSettings settings,
             LatencyEstimates estimates,
-            Query question,
+            Query query,
             RoutingPolicy policy) {
         this.node = node;
         this.settings = settings;
         this.estimates = estimates;
-        this.question = question;
+        this.query = query;
         this.policy = policy;
     }
 
-    /** Someone whose pattern matches. */
+    /** Considers an interest whose pattern matches. */
     @Override
-    public void accept(Entry filed) {
-        Interest interest = filed.interest();
+    public void accept(Entry entry) {
+        Interest interest = entry.interest();
         if (interest instanceof AccessRule rule) {
             rules.add(rule);
             return;
         }
-        String reason = mismatch(filed);
+        String reason = mismatch(entry);
         if (!reason.isEmpty()) {
-            excluded.add(new Excluded(filed, reason));
-        } else if (addOnce(filed)) {
+            excluded.add(new Excluded(entry, reason));
+        } else if (addOnce(entry)) {
             anyRemote |= !interest.reach().isLocal();
         }
     }
 
-    /** Why a pattern does not lead anywhere, whatever else may be; empty if it does. */
-    private String mismatch(Entry filed) {
-        InterestKind kind = filed.interest().kind();
-        if (!question.kind().reaches(kind)) {
-            if (question.kind() == MessageKind.PUBSUB && kind == InterestKind.QUEUE_BINDING) {
-                return question.topic().isControl()
+    /** Returns the reason why such messages never reach this entry; empty if they can. */
+    private String mismatch(Entry entry) {
+        InterestKind kind = entry.interest().kind();
+        if (!query.kind().reaches(kind)) {
+            if (query.kind() == MessageKind.PUBSUB && kind == InterestKind.QUEUE_BINDING) {
+                return query.topic().isControl()
                         ? "control events do not reach queues"
-                        : "a publication reaches queues with a guarantee only; sendVia always does";
+                        : "a publication reaches queues only with a guarantee; sendVia always does";
             }
-            if (question.kind() == MessageKind.PUBSUB && kind == InterestKind.PROVIDER) {
+            if (query.kind() == MessageKind.PUBSUB && kind == InterestKind.PROVIDER) {
                 return "the function is called by its name, not by messages on that topic";
             }
-            return "messages of kind " + question.kind() + " do not reach parties of kind " + kind;
+            return "messages of kind " + query.kind() + " do not reach receivers of kind " + kind;
         }
         if (!settings.queueTopics() && kind == InterestKind.QUEUE_BINDING) {
-            return "topics lead to no queues here (mpreg.router.queue-topics)";
+            return "routing to queues is disabled (mpreg.router.queue-topics)";
         }
         if (!settings.topicRpc()
                 && kind == InterestKind.PROVIDER
-                && question.kind() != MessageKind.RPC) {
-            return "topics lead to no functions here (mpreg.router.topic-rpc)";
+                && query.kind() != MessageKind.RPC) {
+            return "routing to functions is disabled (mpreg.router.topic-rpc)";
         }
         if (kind == InterestKind.SUBSCRIPTION
-                && question.topic().isControl()
-                && !filed.pattern().value().startsWith(TopicName.CONTROL_PREFIX)) {
+                && query.topic().isControl()
+                && !entry.pattern().value().startsWith(TopicName.CONTROL_PREFIX)) {
             return "only patterns that begin with 'mpreg' see the control plane";
         }
         return "";
     }
 
-    /** Everyone once, with the first of the matching patterns in their order. */
-    private boolean addOnce(Entry filed) {
-        Integer at = positionOf(filed.interest());
+    /** Adds each interest once, with its first matching pattern in sort order. */
+    private boolean addOnce(Entry entry) {
+        Integer at = positionOf(entry.interest());
         if (at == null) {
-            chosen.add(filed);
+            chosen.add(entry);
             if (chosen.size() > MAX_LINEAR_SEARCH) {
                 index();
             }
             return true;
         }
-        if (filed.pattern().compareTo(chosen.get(at).pattern()) < 0) {
-            chosen.set(at, filed);
+        if (entry.pattern().compareTo(chosen.get(at).pattern()) < 0) {
+            chosen.set(at, entry);
         }
         return false;
     }
@@ -139,23 +139,23 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         positions.put(chosen.get(chosen.size() - 1).interest(), chosen.size() - 1);
     }
 
-    /** Decides, when everyone is known. */
+    /** Applies rules and policy, after all matches have been accepted. */
     void decide() {
         if (!rules.isEmpty() || !isUnrestricted()) {
             chosen = without(this::exclusion);
         } else {
             chosen = enabled();
         }
-        if (question.targetCluster().isPresent()) {
-            restrictToCluster(question.targetCluster().get());
+        if (query.targetCluster().isPresent()) {
+            restrictToCluster(query.targetCluster().get());
         }
         if (policy.preferLocal() && anyRemote) {
             preferLocal();
         }
-        for (Entry filed : chosen) {
-            Reach reach = filed.interest().reach();
-            double way = latency(filed);
-            if (way > latencyMs || farthest.isLocal() && !reach.isLocal()) {
+        for (Entry entry : chosen) {
+            Reach reach = entry.interest().reach();
+            double way = latency(entry);
+            if (way > latencyMs || (farthest.isLocal() && !reach.isLocal())) {
                 farthest = reach.isLocal() ? farthest : reach;
             }
             latencyMs = Math.max(latencyMs, way);
@@ -180,22 +180,22 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
 
     private List<Entry> without(Function<Entry, String> reasons) {
         List<Entry> rest = new ArrayList<>(chosen.size());
-        for (Entry filed : chosen) {
-            String reason = reasons.apply(filed);
+        for (Entry entry : chosen) {
+            String reason = reasons.apply(entry);
             if (reason.isEmpty()) {
-                rest.add(filed);
+                rest.add(entry);
             } else {
-                excluded.add(new Excluded(filed, reason));
+                excluded.add(new Excluded(entry, reason));
             }
         }
         return rest;
     }
 
-    /** Why someone may not or shall not get it; empty if there is no reason. */
-    private String exclusion(Entry filed) {
-        Interest interest = filed.interest();
+    /** Returns the reason to exclude an interest; empty if there is none. */
+    private String exclusion(Entry entry) {
+        Interest interest = entry.interest();
         for (AccessRule rule : rules) {
-            Optional<String> denied = rule.denies(question.topic(), interest);
+            Optional<String> denied = rule.denies(query.topic(), interest);
             if (denied.isPresent()) {
                 return "access rule '" + rule.id() + "': " + denied.get();
             }
@@ -205,16 +205,16 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
             disabled.add(interest);
             return "disabled: " + off.get();
         }
-        return limit(filed, interest.reach());
+        return limit(entry, interest.reach());
     }
 
-    private String limit(Entry filed, Reach reach) {
+    private String limit(Entry entry, Reach reach) {
         int hops = reach.federationHops();
-        if (hops > 0 && question.passed().size() + hops > settings.maxHops()) {
+        if (hops > 0 && query.passed().size() + hops > settings.maxHops()) {
             return "it would pass more than " + settings.maxHops() + " clusters";
         }
         for (String cluster : reach.federationPath()) {
-            if (question.passed().contains(cluster)) {
+            if (query.passed().contains(cluster)) {
                 return "the message has passed cluster '" + cluster + "' already";
             }
         }
@@ -222,8 +222,8 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         if (hops > policy.maxFederationHops()) {
             return by + hops + " federation hops, at most " + policy.maxFederationHops();
         }
-        if (latency(filed) > policy.maxLatencyMs()) {
-            return by + latency(filed) + " ms, at most " + policy.maxLatencyMs() + " ms";
+        if (latency(entry) > policy.maxLatencyMs()) {
+            return by + latency(entry) + " ms, at most " + policy.maxLatencyMs() + " ms";
         }
         if (reach.cost() > policy.maxCost()) {
             return by + "cost " + reach.cost() + ", at most " + policy.maxCost();
@@ -238,13 +238,13 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         return "";
     }
 
-    /** A message for one cluster goes there; if there is no way, to everyone here. */
+    /** A message for one cluster goes there, or stays in this cluster if no route is known. */
     private void restrictToCluster(String cluster) {
         if (cluster.equals(node.cluster())) {
             chosen =
                     without(
-                            filed ->
-                                    filed.interest().reach().cluster().isEmpty()
+                            entry ->
+                                    entry.interest().reach().cluster().isEmpty()
                                             ? ""
                                             : "the message is for this cluster");
             return;
@@ -254,42 +254,42 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         if (known) {
             chosen =
                     without(
-                            filed ->
-                                    filed.interest().reach().cluster().equals(cluster)
+                            entry ->
+                                    entry.interest().reach().cluster().equals(cluster)
                                             ? ""
                                             : "the message is for cluster '" + cluster + "'");
         } else {
-            fallback = "no way to cluster '" + cluster + "' is known: delivered in this one";
+            fallback = "no route to cluster '" + cluster + "' is known: delivered in this one";
             chosen =
                     without(
-                            filed ->
-                                    filed.interest().reach().cluster().isEmpty()
+                            entry ->
+                                    entry.interest().reach().cluster().isEmpty()
                                             ? ""
-                                            : "there is no way to cluster '" + cluster + "'");
+                                            : "there is no route to cluster '" + cluster + "'");
         }
     }
 
     private void preferLocal() {
         boolean[] here = new boolean[InterestKind.values().length];
-        for (Entry filed : chosen) {
-            here[filed.interest().kind().ordinal()] |= filed.interest().reach().isLocal();
+        for (Entry entry : chosen) {
+            here[entry.interest().kind().ordinal()] |= entry.interest().reach().isLocal();
         }
         chosen =
                 without(
-                        filed ->
-                                filed.interest().reach().isLocal()
-                                                || !here[filed.interest().kind().ordinal()]
+                        entry ->
+                                entry.interest().reach().isLocal()
+                                                || !here[entry.interest().kind().ordinal()]
                                         ? ""
-                                        : "policy '" + policy.id() + "' prefers parties here");
+                                        : "policy '" + policy.id() + "' prefers local receivers");
     }
 
-    private double latency(Entry filed) {
-        Interest interest = filed.interest();
-        return estimates.millis(TrafficClass.of(interest.kind(), question.topic()))
+    private double latency(Entry entry) {
+        Interest interest = entry.interest();
+        return estimates.millis(TrafficClass.of(interest.kind(), query.topic()))
                 + interest.reach().latencyMs();
     }
 
-    // ---- the answer
+    // ---- the result
 
     List<Entry> chosen() {
         return chosen;
@@ -299,15 +299,15 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         return excluded;
     }
 
-    /** Those who would get it if they were not disabled. */
+    /** Returns the interests that would get the message if they were enabled. */
     List<Interest> disabled() {
         return disabled;
     }
 
     RouteResult result(long routeId) {
         List<Target> targets = new ArrayList<>(chosen.size());
-        for (Entry filed : chosen) {
-            targets.add(target(filed));
+        for (Entry entry : chosen) {
+            targets.add(target(entry));
         }
         List<String> path = new ArrayList<>(1 + farthest.path().size());
         path.add(node.node());
@@ -324,33 +324,25 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 fallback);
     }
 
-    private Target target(Entry filed) {
-        Interest interest = filed.interest();
+    private Target target(Entry entry) {
+        Interest interest = entry.interest();
         Reach reach = interest.reach();
         return new Target(
                 interest,
-                filed.pattern(),
+                entry.pattern(),
                 reach.node().isEmpty() ? node.node() : reach.node(),
                 reach.cluster().isEmpty() ? node.cluster() : reach.cluster(),
-                TrafficClass.of(interest.kind(), question.topic()).weight());
+                TrafficClass.of(interest.kind(), query.topic()).weight());
     }
 
-    /**
-     * A party under one of its patterns: what the table holds.
-     *
-     * @param pattern the pattern
-     * @param interest who
-     */
+    /** An entry of the topic table: an interest with one of its patterns. */
     record Entry(TopicPattern pattern, Interest interest) {}
 
     /**
-     * What a route is asked for.
+     * The properties of a message that decide its route.
      *
-     * @param topic the topic
-     * @param kind what kind of message
-     * @param priority how urgent it is
-     * @param targetCluster the cluster that it is for, if it is not for all
-     * @param passed the clusters that it has passed
+     * @param targetCluster the only cluster that the message is for, if any
+     * @param passed the clusters that the message has passed
      */
     record Query(
             TopicName topic,
@@ -372,14 +364,14 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
             return new Query(topic, kind, Priority.NORMAL, Optional.empty(), List.of());
         }
 
-        /** The priority by which policies are chosen: the control plane goes before the others. */
+        /** Returns the priority for matching policies, which is one higher on control topics. */
         Priority effectivePriority() {
             return topic.isControl() && priority != Priority.CRITICAL
                     ? Priority.values()[priority.ordinal() - 1]
                     : priority;
         }
 
-        /** Whether everyone who asks with this topic and kind gets the same answer. */
+        /** Returns whether the route is independent of the message's target cluster and path. */
         boolean isCacheable() {
             return targetCluster.isEmpty() && passed.isEmpty();
         }

@@ -8,33 +8,33 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Knows everyone in all four systems who cares about a topic, and brings messages to them.
+ * Finds the receivers of a topic in all four systems, and dispatches messages to them.
  *
- * <p>The one place where topics are matched: subscriptions, queue bindings, function providers,
- * cache rules, federation rules and access rules are all filed here.
+ * <p>Subscriptions, queue bindings, providers, cache rules, federation rules and access rules are
+ * all registered and matched here.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; routing is never blocked by a change.
  */
 public interface Router {
 
     /**
-     * Files a party under a pattern.
+     * Registers an interest for a pattern.
      *
-     * @return false if it was there already
+     * @return false if it was already registered
      */
     boolean add(TopicPattern pattern, Interest interest);
 
     /**
-     * Takes a party out from under a pattern; no route leads there any more when this has returned.
+     * Unregisters an interest from a pattern; no later route uses that registration.
      *
-     * @return false if it was not there
+     * @return false if it was not registered
      */
     boolean remove(TopicPattern pattern, Interest interest);
 
-    /** Everyone that a message reaches. */
+    /** Returns the route of a message. */
     RouteResult route(UnifiedMessage message);
 
-    /** Everyone that a message of this kind on this topic reaches. */
+    /** Returns the route of a message of this kind on this topic. */
     RouteResult route(TopicName topic, MessageKind kind);
 
     /**
@@ -44,40 +44,39 @@ public interface Router {
     RouteResult dispatch(UnifiedMessage message);
 
     /**
-     * Whether a message of this kind on this topic would reach anyone; cheap enough to be asked
-     * before an event is built.
+     * Returns whether such a message would have a receiver; cheap enough to call before building an
+     * event.
      */
     boolean reachesAnyone(TopicName topic, MessageKind kind);
 
     /**
-     * The question of {@link #reachesAnyone} about a topic that is asked for again and again: where
-     * nobody is, the answer is kept until something changes.
+     * Returns a {@link #reachesAnyone} check for repeated use, which may cache the absence of
+     * receivers until a pattern changes.
      */
     default BooleanSupplier audience(TopicName topic, MessageKind kind) {
         return () -> reachesAnyone(topic, kind);
     }
 
     /**
-     * The guarantee that a question without one is about: without a kind the one with most reach.
+     * Returns the guarantee to explain if a request names none. Without a kind, that is the one
+     * with the most receivers.
      */
     static Guarantee assumed(Optional<MessageKind> kind) {
         return kind.isPresent() ? Guarantee.FIRE_AND_FORGET : Guarantee.AT_LEAST_ONCE;
     }
 
     /**
-     * The same for a publication with a guarantee, which may reach more.
+     * Lists the receivers of a message and the excluded interests, with reasons.
      *
-     * @param guarantee has no effect on messages of other kinds
+     * @param kind the message kind; a publication if empty
+     * @param guarantee the guarantee of a publication; ignored for other kinds
      */
     Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee);
 
-    /**
-     * Tells how long a message on a lane took to its receiver, in milliseconds. Estimates of routes
-     * follow what is told here.
-     */
-    default void measured(TrafficClass lane, double millis) {}
+    /** Reports a measured latency in milliseconds, which updates the estimates of routes. */
+    default void measured(TrafficClass trafficClass, double millis) {}
 
-    /** What the router has done so far. */
+    /** Returns the counts since the start. */
     default RouterStatistics statistics() {
         return RouterStatistics.NONE;
     }

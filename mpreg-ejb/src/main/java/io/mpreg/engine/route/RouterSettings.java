@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * How the router works.
+ * The settings of the router.
  *
- * @param topicRpc whether messages for everyone ({@link MessageKind#DATA}) reach functions
- * @param queueTopics whether topics lead to queues
- * @param federationTimeout how long another cluster may take
- * @param maxHops how many clusters a message may pass
- * @param cacheTtl how long a route is kept at most, if nothing changes that it depends on
- * @param cacheRoutes how many routes are kept; 0 for none
- * @param policies the routing policies that are in force from the beginning
+ * @param topicRpc whether messages of kind {@link MessageKind#DATA} reach functions
+ * @param queueTopics whether topics are routed to queues
+ * @param federationTimeout the timeout for another cluster
+ * @param maxHops the maximum number of clusters that a message passes
+ * @param cacheTtl the maximum age of a cached route
+ * @param cacheRoutes the capacity of the route cache; 0 for none
+ * @param policies the routing policies at the start
  */
 public record RouterSettings(
         boolean topicRpc,
@@ -34,7 +34,7 @@ public record RouterSettings(
         }
     }
 
-    /** The same without policies. */
+    /** Creates settings without policies. */
     public RouterSettings(
             boolean topicRpc,
             boolean queueTopics,
@@ -45,7 +45,7 @@ public record RouterSettings(
         this(topicRpc, queueTopics, federationTimeout, maxHops, cacheTtl, cacheRoutes, List.of());
     }
 
-    /** RPC and queues on, 5 s, 10 hops, 30 s, 10 000 routes. */
+    /** Returns the settings of a node without configuration. */
     public static RouterSettings defaults() {
         return new RouterSettings(
                 true, true, Duration.ofSeconds(5), 10, Duration.ofSeconds(30), 10_000);

@@ -4,20 +4,20 @@ import io.mpreg.api.MpregSystem;
 import java.util.Map;
 
 /**
- * What a router has done since it was made.
+ * The counts of a router since its start.
  *
- * @param byKind routes by the kind of message
- * @param bySystem routes that led to a party of a system; one may count in several
+ * @param byKind routes by message kind
+ * @param bySystem routes by target system; one route may count in several
  * @param local routes that stayed in the cluster
- * @param federated routes that left it
- * @param fallbacks routes that stayed because there was no way out
+ * @param federated routes that left the cluster
+ * @param fallbacks routes that stayed because their target cluster was unreachable
  * @param cacheHits routes that came from the route cache
- * @param cachedRoutes routes that are kept now
- * @param averageMicros how long it took to find a route that was not kept, in microseconds
- * @param p50Micros the median of that
+ * @param cachedRoutes routes that are cached now
+ * @param averageMicros the mean time to compute a route, in microseconds
+ * @param p50Micros the median of that time
  * @param p95Micros its 95th percentile
  * @param p99Micros its 99th percentile
- * @param policyApplications how often each policy was applied, by id
+ * @param policyApplications the number of routes by policy id
  */
 public record RouterStatistics(
         Map<MessageKind, Long> byKind,
@@ -33,7 +33,7 @@ public record RouterStatistics(
         double p99Micros,
         Map<String, Long> policyApplications) {
 
-    /** Nothing yet. */
+    /** The statistics of an unused router. */
     public static final RouterStatistics NONE =
             new RouterStatistics(Map.of(), Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
 
@@ -43,22 +43,22 @@ public record RouterStatistics(
         policyApplications = Map.copyOf(policyApplications);
     }
 
-    /** All routes. */
+    /** Returns the number of all routes. */
     public long total() {
         return local + federated;
     }
 
-    /** The share of routes that left the cluster, 0 to 1. */
+    /** Returns the share of routes that left the cluster, 0 to 1. */
     public double federationRatio() {
         return share(federated);
     }
 
-    /** The share of routes that stayed in the cluster and were meant to, 0 to 1. */
+    /** Returns the share of routes that stayed in the cluster and were meant to, 0 to 1. */
     public double localEfficiency() {
         return share(local - fallbacks);
     }
 
-    /** The share of routes that came from the route cache, 0 to 1. */
+    /** Returns the share of routes that came from the route cache, 0 to 1. */
     public double cacheHitRatio() {
         return share(cacheHits);
     }

@@ -6,19 +6,18 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A rule on the ways that messages may take. Of the policies that fit a message, the first one is
- * applied: whoever is beyond its limits does not get the message.
+ * Limits on the routes of messages. The first matching policy applies: receivers beyond its limits
+ * do not get the message.
  *
- * @param id names it in results and statistics
- * @param pattern the topics that it is for
- * @param kinds the kinds of messages that it is for; all if empty
- * @param priorities the priorities that it is for; all if empty
- * @param preferLocal whether parties elsewhere are left out where this node has one of the same
- *     system
- * @param maxFederationHops how many clusters the way may pass
- * @param maxLatencyMs how long the way may take, as far as is known, in milliseconds
- * @param maxCost what the way may cost
- * @param minReliability how reliable the way has to be, 0 to 1
+ * @param id the policy's name in results and statistics
+ * @param pattern the topics it applies to
+ * @param kinds the message kinds it applies to; all if empty
+ * @param priorities the priorities it applies to; all if empty
+ * @param preferLocal whether remote receivers are excluded if this node has one of the same kind
+ * @param maxFederationHops the maximum number of clusters on a route
+ * @param maxLatencyMs the maximum estimated latency in milliseconds
+ * @param maxCost the maximum cost of a route
+ * @param minReliability the minimum reliability of a route, 0 to 1
  */
 public record RoutingPolicy(
         String id,
@@ -49,7 +48,7 @@ public record RoutingPolicy(
         }
     }
 
-    /** A policy for all messages on some topics that excludes nobody yet. */
+    /** Creates a policy without limits for all messages on the matching topics. */
     public static RoutingPolicy of(String id, TopicPattern pattern) {
         return new RoutingPolicy(
                 id,

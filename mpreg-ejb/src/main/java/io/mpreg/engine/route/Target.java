@@ -3,13 +3,13 @@ package io.mpreg.engine.route;
 import io.mpreg.engine.topic.TopicPattern;
 
 /**
- * A party that a message reaches.
+ * A receiver on a route.
  *
- * @param interest who
- * @param pattern the pattern that led there; one of them if several did
- * @param node where it is
+ * @param interest the receiver
+ * @param pattern the matching pattern; one of them if several match
+ * @param node the receiver's node
  * @param cluster the cluster of that node
- * @param weight its share where one of several is chosen
+ * @param weight the receiver's weight when one of several is chosen
  */
 public record Target(
         Interest interest, TopicPattern pattern, String node, String cluster, double weight) {}

@@ -3,7 +3,7 @@ package io.mpreg.engine.route;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 
-/** What goes alike: messages of one lane take about the same time from their sender to a party. */
+/** A class of messages with similar latency from sender to receiver. */
 public enum TrafficClass {
     CACHE_INVALIDATION(2, 2.0),
     CACHE_COORDINATION(3, 1.5),
@@ -12,9 +12,9 @@ public enum TrafficClass {
     RPC(10, 2.0),
     PUBSUB(5, 1.0),
     QUEUE(15, 1.5),
-    /** Events of the node: like pub/sub, and before it. */
+    /** Events of the node: as fast as pub/sub, with a higher weight. */
     CONTROL(5, 2.0),
-    /** Between clusters: what the link takes comes on top. */
+    /** Messages between clusters; the link's latency is added. */
     FEDERATION(5, 1.0);
 
     private static final TopicPattern INVALIDATION = TopicPattern.of("mpreg.cache.invalidation.#");
@@ -30,17 +30,17 @@ public enum TrafficClass {
         this.weight = weight;
     }
 
-    /** What is assumed before anything was measured, in milliseconds. */
+    /** Returns the latency assumed before any measurement, in milliseconds. */
     public double initialMs() {
         return initialMs;
     }
 
-    /** The share of a party of this lane where one of several is chosen. */
+    /** Returns a receiver's weight when one of several is chosen. */
     public double weight() {
         return weight;
     }
 
-    /** The lane on which a message on a topic comes to a party. */
+    /** Returns the class of a message on a topic for a kind of interest. */
     public static TrafficClass of(InterestKind kind, TopicName topic) {
         return switch (kind) {
             case PROVIDER -> RPC;

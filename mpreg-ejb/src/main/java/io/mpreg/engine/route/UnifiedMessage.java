@@ -13,20 +13,21 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 /**
  * A message as it travels between the systems of a node.
  *
- * <p>One message may wait in many places. It counts them, so that its bytes are booked once.
+ * <p>Many buffers may hold the same message. A reference count ensures that its bytes are booked
+ * once.
  *
- * <p><b>Threads.</b> Immutable, but for that count, which is safe for use by any number of threads.
+ * <p><b>Threads.</b> Immutable, except for the reference count, which is thread-safe.
  */
 public final class UnifiedMessage {
 
-    /** The deadline of a message that keeps its worth. */
+    /** The deadline of a message that never expires. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
     /** The header that names the cluster that a message is for. */
     public static final String TARGET_CLUSTER = "targetCluster";
 
-    private static final AtomicIntegerFieldUpdater<UnifiedMessage> PLACES =
-            AtomicIntegerFieldUpdater.newUpdater(UnifiedMessage.class, "places");
+    private static final AtomicIntegerFieldUpdater<UnifiedMessage> REFERENCES =
+            AtomicIntegerFieldUpdater.newUpdater(UnifiedMessage.class, "references");
 
     private final Ulid id;
     private final TopicName topic;
@@ -38,21 +39,11 @@ public final class UnifiedMessage {
     private final Provenance provenance;
     private final long timestamp;
     private final long deadline;
-    private volatile int places;
 
-    /**
-     * @param id unique, and ordered by the time of its making
-     * @param topic where it is published
-     * @param kind what kind of message it is
-     * @param guarantee what its sender was promised
-     * @param priority how urgent it is
-     * @param payload its body, opaque
-     * @param headers the named strings beside it
-     * @param provenance where it comes from
-     * @param timestamp when it was made, in milliseconds since 1970
-     * @param deadline when it is worthless, in milliseconds since 1970; {@link #NO_DEADLINE} for
-     *     never
-     */
+    @SuppressWarnings("UnusedVariable") // accessed through REFERENCES
+    private volatile int references;
+
+    /** Creates a message; the accessors describe the arguments. */
     public UnifiedMessage(
             Ulid id,
             TopicName topic,
@@ -76,68 +67,63 @@ public final class UnifiedMessage {
         this.deadline = deadline;
     }
 
-    /** The id, unique, and ordered by the time of its making unless the publisher gave it. */
+    /** Returns the unique id, which sorts by creation time unless the publisher chose it. */
     public Ulid id() {
         return id;
     }
 
-    /** The topic on which it is published. */
     public TopicName topic() {
         return topic;
     }
 
-    /** The kind of message. */
     public MessageKind kind() {
         return kind;
     }
 
-    /** The promise that its sender was given. */
     public Guarantee guarantee() {
         return guarantee;
     }
 
-    /** Its urgency. */
     public Priority priority() {
         return priority;
     }
 
-    /** The body, opaque. */
+    /** Returns the opaque body. */
     public Payload payload() {
         return payload;
     }
 
-    /** The named strings beside the payload. */
     public Headers headers() {
         return headers;
     }
 
-    /** The system and the clusters that it comes from. */
+    /** Returns the system and the clusters that it comes from. */
     public Provenance provenance() {
         return provenance;
     }
 
-    /** The time of its making, in milliseconds since 1970. */
+    /** Returns the creation time in milliseconds since 1970. */
     public long timestamp() {
         return timestamp;
     }
 
-    /** The time from which on it is worthless, in milliseconds since 1970. */
+    /** Returns the expiry time in milliseconds since 1970, or {@link #NO_DEADLINE}. */
     public long deadline() {
         return deadline;
     }
 
-    /** The cluster that it is for, if it is not for all. */
+    /** Returns the only cluster that the message is for, if any. */
     public Optional<String> targetCluster() {
         return Optional.ofNullable(headers.values().get(TARGET_CLUSTER));
     }
 
-    /** What ties it to everything else that one action caused: the header, or its own id. */
+    /** Returns the id of the message's timeline: the correlation header, or else the message id. */
     public String correlationId() {
         String given = headers.values().get(Headers.CORRELATION_ID);
         return given != null ? given : id.toString();
     }
 
-    /** The same message with another payload. */
+    /** Returns a copy with another payload. */
     public UnifiedMessage withPayload(Payload other) {
         return with(other, headers);
     }
@@ -157,8 +143,8 @@ public final class UnifiedMessage {
                 deadline);
     }
 
-    /** The same message with another payload and other headers. */
-    UnifiedMessage with(Payload body, Headers beside) {
+    /** Returns a copy with another payload and other headers. */
+    UnifiedMessage with(Payload body, Headers newHeaders) {
 
         return new UnifiedMessage(
                 id,
@@ -167,35 +153,35 @@ public final class UnifiedMessage {
                 guarantee,
                 priority,
                 body,
-                beside,
+                newHeaders,
                 provenance,
                 timestamp,
                 deadline);
     }
 
     /**
-     * Counts one more place where the message waits.
+     * Increments the reference count.
      *
-     * @return whether it is the first
+     * @return whether this is the first reference
      */
     public boolean hold() {
-        return PLACES.getAndIncrement(this) == 0;
+        return REFERENCES.getAndIncrement(this) == 0;
     }
 
     /**
-     * Counts one place less.
+     * Decrements the reference count.
      *
-     * @return whether it was the last
+     * @return whether this was the last reference
      */
     public boolean release() {
-        return PLACES.decrementAndGet(this) == 0;
+        return REFERENCES.decrementAndGet(this) == 0;
     }
 
-    /** Compares what the message says, not where it waits. */
+    /** Compares the contents and ignores the reference count. */
     @Override
     public boolean equals(Object other) {
         return this == other
-                || other instanceof UnifiedMessage that
+                || (other instanceof UnifiedMessage that
                         && id.equals(that.id)
                         && topic.equals(that.topic)
                         && kind == that.kind
@@ -205,7 +191,7 @@ public final class UnifiedMessage {
                         && headers.equals(that.headers)
                         && provenance.equals(that.provenance)
                         && timestamp == that.timestamp
-                        && deadline == that.deadline;
+                        && deadline == that.deadline);
     }
 
     @Override

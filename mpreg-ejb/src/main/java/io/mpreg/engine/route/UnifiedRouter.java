@@ -40,7 +40,7 @@ public final class UnifiedRouter implements Router {
     private final Explainer explainer;
     private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
 
-    /** A router with the defaults and the clock of the machine. */
+    /** Creates a router with default settings and the system clock. */
     public UnifiedRouter(NodeInfo node) {
         this(node, RouterSettings.defaults(), Clock.system());
     }
@@ -53,7 +53,7 @@ public final class UnifiedRouter implements Router {
         this.explainer = new Explainer(node, this::decision);
     }
 
-    // ---- what routes depend on
+    // ---- interests, policies and estimates
 
     @Override
     public boolean add(TopicPattern pattern, Interest interest) {
@@ -74,8 +74,8 @@ public final class UnifiedRouter implements Router {
     }
 
     /**
-     * Lets go of interests that were removed, which would be held until something changes again. A
-     * message that is on its way may still hold some.
+     * Drops the references to removed interests, which would otherwise stay until the next change.
+     * A message in flight may still hold some.
      */
     public void letGo() {
         table.reclaim();
@@ -83,7 +83,7 @@ public final class UnifiedRouter implements Router {
     }
 
     /**
-     * Puts policies in force instead of those before.
+     * Replaces all policies.
      *
      * @throws IllegalArgumentException if two of them have the same id
      */
@@ -102,8 +102,8 @@ public final class UnifiedRouter implements Router {
     }
 
     @Override
-    public void measured(TrafficClass lane, double millis) {
-        estimates.measured(lane, millis);
+    public void measured(TrafficClass trafficClass, double millis) {
+        estimates.measured(trafficClass, millis);
     }
 
     // ---- routing
@@ -120,7 +120,7 @@ public final class UnifiedRouter implements Router {
         return route(Query.of(message), message);
     }
 
-    /* Whether topic and kind say everything that routes depend on, but for the priority. */
+    /* Returns whether the route depends only on topic, kind and priority. */
     private static boolean isPlain(UnifiedMessage message) {
         return message.provenance().path().isEmpty()
                 && (message.headers().values().isEmpty() || message.targetCluster().isEmpty());
@@ -131,56 +131,56 @@ public final class UnifiedRouter implements Router {
         return route(Query.of(topic, kind), null);
     }
 
-    private RouteResult route(Query question, @Nullable UnifiedMessage message) {
-        // Topics of the control plane are mostly seen once: keeping their routes helps nobody.
-        if (!question.isCacheable() || question.kind() == MessageKind.CONTROL) {
-            return compute(question, policies).result();
+    private RouteResult route(Query query, @Nullable UnifiedMessage message) {
+        // Most control topics occur once, so caching their routes would not help.
+        if (!query.isCacheable() || query.kind() == MessageKind.CONTROL) {
+            return compute(query, policies).result();
         }
         PolicyTable now = policies;
-        TopicName topic = question.topic();
+        TopicName topic = query.topic();
         RouteCache.Key key =
                 new RouteCache.Key(
                         topic,
-                        question.kind(),
-                        now.byPriority() ? question.effectivePriority() : Priority.NORMAL);
-        RouteCache.CachedRoute kept = cache.find(key, topic);
-        if (kept != null) {
-            meters.hit(kept.counters());
+                        query.kind(),
+                        now.byPriority() ? query.effectivePriority() : Priority.NORMAL);
+        RouteCache.CachedRoute cached = cache.find(key, topic);
+        if (cached != null) {
+            meters.hit(cached.counters());
             if (message != null) {
-                cache.remember(message, kept);
+                cache.remember(message, cached);
             }
-            return kept.result();
+            return cached.result();
         }
         RouteCache.Basis basis = cache.basis(topic);
-        Computed computed = compute(question, now);
+        Computed computed = compute(query, now);
         RouteResult result = computed.result;
         if (policies == now) {
             cache.put(
                     key,
                     new RouteCache.CachedRoute(
-                            result.fromCache(), computed.disabled, basis, computed.tally));
+                            result.fromCache(), computed.disabled, basis, computed.counters));
         }
         return result;
     }
 
     private record Computed(
-            RouteResult result, List<Interest> disabled, RouteMeters.Counters tally) {}
+            RouteResult result, List<Interest> disabled, RouteMeters.Counters counters) {}
 
-    private Computed compute(Query question, PolicyTable by) {
+    private Computed compute(Query query, PolicyTable by) {
         long begun = clock.nanos();
         PolicyTable.Ranked policy =
-                by.first(question.topic(), question.kind(), question.effectivePriority());
-        RouteSelection selection = select(question, policy.policy());
+                by.first(query.topic(), query.kind(), query.effectivePriority());
+        RouteSelection selection = select(query, policy.policy());
         RouteResult result = selection.result(routes.incrementAndGet());
-        RouteMeters.Counters tally = meters.counters(question.kind(), result);
-        meters.miss(tally);
+        RouteMeters.Counters counters = meters.counters(query.kind(), result);
+        meters.miss(counters);
         meters.computed(clock.nanos() - begun);
-        return new Computed(result, List.copyOf(selection.disabled()), tally);
+        return new Computed(result, List.copyOf(selection.disabled()), counters);
     }
 
-    private RouteSelection select(Query question, RoutingPolicy policy) {
-        RouteSelection selection = new RouteSelection(node, settings, estimates, question, policy);
-        table.values(question.topic(), selection);
+    private RouteSelection select(Query query, RoutingPolicy policy) {
+        RouteSelection selection = new RouteSelection(node, settings, estimates, query, policy);
+        table.values(query.topic(), selection);
         selection.decide();
         return selection;
     }
@@ -211,7 +211,7 @@ public final class UnifiedRouter implements Router {
                 cache.changes(), topic, table::matches, () -> reachesAnyone(topic, kind));
     }
 
-    // ---- telling about it
+    // ---- statistics and explanations
 
     @Override
     public RouterStatistics statistics() {
@@ -224,7 +224,7 @@ public final class UnifiedRouter implements Router {
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {
-        Query question = Query.of(topic, kind);
-        return select(question, policies.first(topic, kind, question.effectivePriority()).policy());
+        Query query = Query.of(topic, kind);
+        return select(query, policies.first(topic, kind, query.effectivePriority()).policy());
     }
 }

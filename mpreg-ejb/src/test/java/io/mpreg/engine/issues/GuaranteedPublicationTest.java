@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every publication was fire and forget, whatever its guarantee said. */
 class GuaranteedPublicationTest {
 
-    private static final int PATIENCE_S = 30;
+    private static final int TIMEOUT_S = 30;
 
     @TempDir Path data;
 
@@ -103,7 +103,7 @@ class GuaranteedPublicationTest {
     }
 
     private Object next() throws InterruptedException {
-        return heard.poll(PATIENCE_S, TimeUnit.SECONDS);
+        return heard.poll(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     @ParameterizedTest
@@ -124,7 +124,7 @@ class GuaranteedPublicationTest {
         }
         assertThat(waiting("a")).containsExactlyInAnyOrder(1, 2, 3, 4);
         assertThat(waiting("b")).containsExactlyInAnyOrder(1, 2, 3, 4);
-        // It has room for four, and the one that was promised to nobody goes.
+        // The capacity is four, so the message without a guarantee is dropped.
         durable(node.direct, "d");
         assertThat(List.of(next(), next(), next(), next())).containsExactly(1, 2, 3, 4);
     }
@@ -155,7 +155,7 @@ class GuaranteedPublicationTest {
             assertThat(receipt.durables()).containsExactly("d");
             assertThat(receipt.matched()).isEqualTo(2);
         }
-        // Also if it comes on another way.
+        // The queue also recognizes the id when it comes through sendVia.
         node.direct
                 .queues()
                 .sendVia(
@@ -175,7 +175,7 @@ class GuaranteedPublicationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void namesThoseWhoHaveItAndThoseWhoHaveNot(boolean bridged) {
+    void namesSuccessfulAndFailedDestinations(boolean bridged) {
         queue("full", 1);
         queue("roomy", 10);
         node.direct.queues().send("full", 0);
@@ -262,7 +262,7 @@ class GuaranteedPublicationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void bringsItsPriorityAndItsLifeAlong(boolean bridged) {
+    void passesPriorityAndTimeToLiveToQueues(boolean bridged) {
         queue("a", 10);
         client(bridged)
                 .topics()
@@ -291,7 +291,7 @@ class GuaranteedPublicationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void belongsToWhatItsPublisherWorksOn(boolean bridged) throws Exception {
+    void inheritsThePublishersCorrelationId(boolean bridged) throws Exception {
         queue("a", 10);
         client(bridged)
                 .topics()

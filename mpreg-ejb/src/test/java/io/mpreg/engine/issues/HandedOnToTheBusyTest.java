@@ -32,8 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A member of a group that had no room lost what another one left to it, and what was published,
- * although it was to make publishers wait, or a third one had room.
+ * A full group member dropped handed-over and new messages, although its policy was BLOCK or
+ * another member had room.
  */
 class HandedOnToTheBusyTest {
 
@@ -64,7 +64,7 @@ class HandedOnToTheBusyTest {
         exchange.close();
     }
 
-    /* None of them reads before it is allowed to. */
+    /* No member reads before it gets credit. */
     private Subscription member(SlowConsumerPolicy policy) {
         return member(policy, GroupChoice.ROUND_ROBIN);
     }
@@ -92,7 +92,7 @@ class HandedOnToTheBusyTest {
     }
 
     @Test
-    void whatIsLeftGoesToWhoeverHasRoom() {
+    void handoverPrefersMembersWithRoom() {
         Subscription full = member(SlowConsumerPolicy.DROP_OLDEST);
         publish(0, BUFFER);
         Subscription leaving = member(SlowConsumerPolicy.DROP_OLDEST);
@@ -107,7 +107,7 @@ class HandedOnToTheBusyTest {
     }
 
     @Test
-    void whatIsPublishedGoesToWhoeverHasRoom() {
+    void publicationsPreferMembersWithRoom() {
         Subscription full = member(SlowConsumerPolicy.DROP_OLDEST);
         publish(0, BUFFER);
         Subscription empty = member(SlowConsumerPolicy.BLOCK);
@@ -119,14 +119,14 @@ class HandedOnToTheBusyTest {
     }
 
     @Test
-    void whatIsLeftWaitsForAMemberThatMakesPublishersWait() {
+    void handoverWaitsForABlockingMember() {
         Subscription busy = member(SlowConsumerPolicy.BLOCK);
         publish(0, BUFFER);
         Subscription leaving = member(SlowConsumerPolicy.BLOCK);
         publish(BUFFER, 2 * BUFFER);
         leaving.close();
         for (int i = 0; i < 2 * BUFFER; i++) {
-            // Longer than the time that a publisher would wait, but with something taken meanwhile.
+            // Longer than the block time in total, but with progress in between.
             busy.request(1);
             time.advance(PubSubSettings.defaults().blockTime().minus(LOOK));
         }
@@ -135,7 +135,7 @@ class HandedOnToTheBusyTest {
     }
 
     @Test
-    void whatIsLeftDoesNotWaitForEver() {
+    void handoverTimesOut() {
         member(SlowConsumerPolicy.BLOCK);
         publish(0, BUFFER);
         Subscription leaving = member(SlowConsumerPolicy.BLOCK);
@@ -149,7 +149,7 @@ class HandedOnToTheBusyTest {
     }
 
     @Test
-    void whatWaitsForMembersThatLeaveAsWellIsCounted() {
+    void handoverWithoutMembersCountsDrops() {
         Subscription busy = member(SlowConsumerPolicy.BLOCK);
         publish(0, BUFFER);
         Subscription leaving = member(SlowConsumerPolicy.BLOCK);
@@ -172,7 +172,7 @@ class HandedOnToTheBusyTest {
     }
 
     @Test
-    void whatBelongsToAMemberStaysWithIt() {
+    void stickyMessagesStayWithTheirMember() {
         Subscription one = member(SlowConsumerPolicy.DROP_OLDEST, GroupChoice.STICKY);
         Subscription two = member(SlowConsumerPolicy.DROP_OLDEST, GroupChoice.STICKY);
         publish(0, BUFFER + 3);

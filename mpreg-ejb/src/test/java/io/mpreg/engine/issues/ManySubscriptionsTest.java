@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each member of a group cost as much as there were members, and a look at one topic as much as
- * there were topics: minutes for what takes a second or two.
+ * Joining a group took time linear in its members, and reading one topic time linear in all topics:
+ * minutes instead of seconds.
  */
 class ManySubscriptionsTest {
 
@@ -40,7 +40,7 @@ class ManySubscriptionsTest {
 
     @Test
     @Timeout(value = 60, unit = TimeUnit.SECONDS)
-    void comeToAGroupAndGo() {
+    void joinAndLeaveAGroup() {
         for (MpregClient client : List.of(node.direct, node.bridged)) {
             SubscriptionSpec spec =
                     SubscriptionSpec.of("a.*", "b").group("g", GroupChoice.ROUND_ROBIN);

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A subscription that was refused took the one with it that had its id; and subscribers over a
- * connection could make publishers wait.
+ * A refused subscription ended the existing one with its id, and remote subscribers could block
+ * publishers.
  */
 class RefusedSubscriptionTest {
 
@@ -42,7 +42,7 @@ class RefusedSubscriptionTest {
     private Exchange exchange = exchange(PubSubSettings.defaults());
     private final List<String> got = new ArrayList<>();
 
-    /* One that keeps nothing beyond the process. */
+    /* A node without a store. */
     private Exchange exchange(PubSubSettings settings) {
         return new Exchange(
                 settings,
@@ -102,7 +102,7 @@ class RefusedSubscriptionTest {
         for (SubscriptionSpec refused :
                 List.of(
                         SubscriptionSpec.of("c.*").id("u"),
-                        // A durable name keeps its place when its subscriber leaves.
+                        // A durable name keeps its slot when its subscriber leaves.
                         SubscriptionSpec.of("c.*").id("s"),
                         SubscriptionSpec.of("c.*").id("s").durable("e"))) {
             assertThatThrownBy(() -> subscribe(client, refused))
@@ -111,7 +111,7 @@ class RefusedSubscriptionTest {
         client.publish("a.x", "1");
         client.publish("b.x", "2");
         assertThat(got).containsExactly("a.x", "b.x");
-        // One that ends leaves its place to the one that replaces it.
+        // A replaced subscription passes its slot to its replacement.
         subscribe(client, SubscriptionSpec.of("c.*").id("t").durable("f"));
         subscribe(client, SubscriptionSpec.of("d.*").id("t").durable("f"));
         client.publish("b.x", "3");

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What had come to a remote client for a subscription was lost when it replaced that. */
+/**
+ * A remote client lost the messages it had received for a subscription when it replaced that
+ * subscription.
+ */
 class ReplacedRemoteSubscriptionTest {
 
     private static final int MESSAGES = 2_000;

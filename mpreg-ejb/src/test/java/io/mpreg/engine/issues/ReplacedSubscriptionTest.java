@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What waited for a subscription, and what came meanwhile, was lost when another replaced it. */
+/** Replacing a subscription lost its pending messages and those published meanwhile. */
 class ReplacedSubscriptionTest {
 
     private static final NodeInfo NODE = new NodeInfo("n", "c", "test");
@@ -88,7 +88,7 @@ class ReplacedSubscriptionTest {
     }
 
     @Test
-    void goesOnWithWhatWaits() {
+    void keepsPendingMessages() {
         subscribe(to("a"));
         client.publish("a", 1);
         subscribe(to("a", "b"));
@@ -112,7 +112,7 @@ class ReplacedSubscriptionTest {
     }
 
     @Test
-    void getsThePastThatItAsksForOnce() {
+    void getsItsBacklogOnce() {
         client.publish("b", 0);
         subscribe(to("a"));
         client.publish("a", 1);
@@ -139,7 +139,7 @@ class ReplacedSubscriptionTest {
     }
 
     @Test
-    void leavesWhatWaitsToADurableName() {
+    void passesPendingMessagesToADurableName() {
         subscribe(to("b").id("t").durable("d")).close();
         client.publish("b", 0);
         subscribe(to("a", "b"));
@@ -154,7 +154,7 @@ class ReplacedSubscriptionTest {
         subscribe(to("a").durable("e"));
         client.publish("a", 5);
         settle();
-        // What came before waits for the next one that has the name.
+        // Earlier messages wait for the next subscriber under the name.
         assertThat(got).containsExactly("5");
         subscribe(to("a", "b").id("t").durable("d"));
         settle();

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A message that was kept already and not routed yet came by replay; who left after it and came
- * back before it was routed got it a second time.
+ * A message in the backlog but not yet routed was replayed. A subscriber that left and returned
+ * before the routing got it twice.
  */
 class ReturnWhileAMessageIsOnItsWayTest {
 
@@ -46,7 +46,7 @@ class ReturnWhileAMessageIsOnItsWayTest {
 
     @Test
     @Timeout(60)
-    void whoReturnsMeanwhileGetsItOnce() throws InterruptedException {
+    void aReturningSubscriberGetsItOnce() throws InterruptedException {
         VirtualTime time = new VirtualTime();
         try (Exchange exchange =
                 new Exchange(
@@ -101,7 +101,7 @@ class ReturnWhileAMessageIsOnItsWayTest {
         last = message.id();
     }
 
-    /* A router that is interrupted just before it looks for the way of one message. */
+    /* A router that pauses just before it routes one message. */
     private Router slow(Router router) {
         return (Router)
                 Proxy.newProxyInstance(

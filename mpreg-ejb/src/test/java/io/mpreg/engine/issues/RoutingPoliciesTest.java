@@ -31,7 +31,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** There was no way to set a routing policy, and explanations named whom no operation reaches. */
+/**
+ * Routing policies could not be set, and explanations listed receivers that no operation reaches.
+ */
 class RoutingPoliciesTest {
 
     private static final Map<String, String> KEYS =
@@ -181,13 +183,13 @@ class RoutingPoliciesTest {
         assertThat(plain.excluded())
                 .singleElement()
                 .satisfies(out -> assertThat(out.reason()).contains("guarantee"));
-        // The name of a function is no topic that calls it.
+        // Publishing on a function's name does not call the function.
         assertThat(client.explain("mpreg.echo").receivers()).isEmpty();
         assertThat(client.explain("mpreg.echo", RouteKind.RPC).receivers()).hasSize(1);
     }
 
     @Test
-    void namesTheSystemOfThoseWhoListenForACache() {
+    void namesTheSystemOfCacheListeners() {
         CacheClient cache = node.direct.cache("c");
         cache.put("k", 1);
         assertThat(node.direct.explain("mpreg.cache.federation.sync.other.c").receivers())

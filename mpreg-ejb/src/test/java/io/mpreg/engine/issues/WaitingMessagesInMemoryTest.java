@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What waited for slow and absent subscribers had a bound for each, and none for all together. */
+/** Pending messages were limited for each subscriber, but not for the node. */
 class WaitingMessagesInMemoryTest {
 
     private static final int SIZE = 900_000;
@@ -98,14 +98,14 @@ class WaitingMessagesInMemoryTest {
             assertThat(memory.used()).isLessThan(LIMIT + 2 * SIZE);
         }
         assertThat(dropped(DropReason.MEMORY)).isPositive();
-        // Those that are left are the newest.
+        // The newest messages remain.
         subscribe(SubscriptionSpec.of("t.3").durable("d3"));
         assertThat(got).isNotEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"DROP_OLDEST", "DROP_NEWEST", "BLOCK", "DISCONNECT"})
-    void isBoundedForThoseWhoTakeNothing(SlowConsumerPolicy policy) {
+    void isBoundedForStalledSubscribers(SlowConsumerPolicy policy) {
         List<Subscription> all = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             all.add(subscribe(SubscriptionSpec.of("t." + i).credit(1).onSlow(policy)));
@@ -137,7 +137,7 @@ class WaitingMessagesInMemoryTest {
     }
 
     @Test
-    void takesNothingFromThoseWithLittle() {
+    void sparesSmallBuffers() {
         subscribe(SubscriptionSpec.of("quick.#"));
         Subscription small = subscribe(SubscriptionSpec.of("small").credit(0));
         subscribe(SubscriptionSpec.of("t").credit(0));
@@ -159,8 +159,9 @@ class WaitingMessagesInMemoryTest {
         }
         assertThat(memory.usedByAccount().get("pubsub.backlog")).isGreaterThan(17L * SIZE);
         assertThat(others.reserve(LIMIT / 3)).isTrue();
-        // Who is refused may come again soon.
-        assertThat(others.reserve(LIMIT / 3) || others.reserve(LIMIT / 3)).isTrue();
+        // A refused publisher may retry soon.
+        boolean firstAttempt = others.reserve(LIMIT / 3);
+        assertThat(firstAttempt || others.reserve(LIMIT / 3)).isTrue();
         assertThat(memory.usedByAccount().get("pubsub.backlog")).isLessThan(LIMIT / 3);
         assertThat(exchange.statistics().backlogMessages()).isPositive();
     }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A message had a deadline that nobody could set and nothing kept to. */
+/** The deadline of a message could not be set and was not enforced. */
 class WorthlessPublicationTest {
 
     private final VirtualTime time = new VirtualTime();
@@ -73,7 +73,7 @@ class WorthlessPublicationTest {
     }
 
     @Test
-    void countsOnTheCreditOfNobody() {
+    void usesNoCredit() {
         Subscription slow = subscribe(SubscriptionSpec.of("a").credit(0));
         client.publish(Publication.on("a").payload(1).timeToLive(Duration.ofSeconds(1)));
         client.publish("a", 2);

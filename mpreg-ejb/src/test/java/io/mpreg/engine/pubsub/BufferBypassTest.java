@@ -29,19 +29,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Listeners that take batches, at times on the publisher's thread past the mailbox. */
+/** Batch listeners, which may bypass the buffer on the publisher's thread. */
 class BufferBypassTest {
 
     private static final int SEEDS = 400;
 
-    /** Takes batches, and notes what came. */
-    private static final class Taker implements BatchedListener {
+    /** Records the messages of all batches. */
+    private static final class BatchRecorder implements BatchedListener {
 
         private final BooleanSupplier prompt;
         private final List<String> got = new ArrayList<>();
         private int calls;
 
-        Taker(BooleanSupplier prompt) {
+        BatchRecorder(BooleanSupplier prompt) {
             this.prompt = prompt;
         }
 
@@ -59,7 +59,7 @@ class BufferBypassTest {
             return prompt.getAsBoolean();
         }
 
-        /** Waits until there are so many. */
+        /** Waits for a number of messages. */
         synchronized boolean reaches(int count) throws InterruptedException {
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
             while (got.size() < count && System.nanoTime() < end) {
@@ -73,36 +73,37 @@ class BufferBypassTest {
         }
     }
 
-    private static Subscription subscribe(TopicClient client, String pattern, Taker taker) {
-        return client.subscribe(SubscriptionSpec.of(pattern), Payload.class, taker);
+    private static Subscription subscribe(
+            TopicClient client, String pattern, BatchRecorder recorder) {
+        return client.subscribe(SubscriptionSpec.of(pattern), Payload.class, recorder);
     }
 
     @Test
-    void whatATurnBringsComesAtOnceWhenItIsOver() {
-        ExchangeFixture world = new ExchangeFixture();
-        TopicClient client = world.client();
-        Taker taker = new Taker(() -> true);
-        subscribe(client, "t.*", taker);
-        world.exchange.burst().begin();
+    void aBurstArrivesAsOneBatch() {
+        ExchangeFixture fixture = new ExchangeFixture();
+        TopicClient client = fixture.client();
+        BatchRecorder recorder = new BatchRecorder(() -> true);
+        subscribe(client, "t.*", recorder);
+        fixture.exchange.burst().begin();
         for (int i = 0; i < 10; i++) {
             assertThat(client.publish("t.a", i).matched()).isEqualTo(1);
         }
-        assertThat(taker.got).isEmpty();
-        world.exchange.burst().end();
-        assertThat(taker.got).containsExactly("0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
-        assertThat(taker.calls).isEqualTo(1);
+        assertThat(recorder.got).isEmpty();
+        fixture.exchange.burst().end();
+        assertThat(recorder.got).containsExactly("0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
+        assertThat(recorder.calls).isEqualTo(1);
     }
 
     @Test
-    void whatABurstBringsHasOneTime() {
-        ExchangeFixture world = new ExchangeFixture();
-        TopicClient client = world.client();
-        world.exchange.burst().begin();
+    void aBurstHasOneTimestamp() {
+        ExchangeFixture fixture = new ExchangeFixture();
+        TopicClient client = fixture.client();
+        fixture.exchange.burst().begin();
         for (int i = 0; i < 3; i++) {
             client.publish("t." + i, i);
-            world.time.advance(Duration.ofMillis(1));
+            fixture.time.advance(Duration.ofMillis(1));
         }
-        world.exchange.burst().end();
+        fixture.exchange.burst().end();
         client.publish("t.3", 3);
         List<Instant> times =
                 client.latest("t.*", 4).stream().map(message -> message.timestamp()).toList();
@@ -111,64 +112,67 @@ class BufferBypassTest {
     }
 
     @Test
-    void whatThereIsNoCreditForWaitsBehind() {
-        ExchangeFixture world = new ExchangeFixture();
-        TopicClient client = world.client();
-        Taker taker = new Taker(() -> true);
+    void messagesBeyondTheCreditWait() {
+        ExchangeFixture fixture = new ExchangeFixture();
+        TopicClient client = fixture.client();
+        BatchRecorder recorder = new BatchRecorder(() -> true);
         Subscription subscription =
-                client.subscribe(SubscriptionSpec.of("t").credit(3), Payload.class, taker);
-        world.exchange.burst().begin();
+                client.subscribe(SubscriptionSpec.of("t").credit(3), Payload.class, recorder);
+        fixture.exchange.burst().begin();
         for (int i = 0; i < 5; i++) {
             client.publish("t", i);
         }
-        world.exchange.burst().end();
-        assertThat(taker.got).containsExactly("0", "1", "2");
+        fixture.exchange.burst().end();
+        assertThat(recorder.got).containsExactly("0", "1", "2");
         client.publish("t", 5);
-        assertThat(taker.got).hasSize(3);
+        assertThat(recorder.got).hasSize(3);
         subscription.request(2);
-        world.settle();
-        assertThat(taker.got).containsExactly("0", "1", "2", "3", "4");
+        fixture.settle();
+        assertThat(recorder.got).containsExactly("0", "1", "2", "3", "4");
         subscription.request(2);
-        world.settle();
-        assertThat(taker.got).containsExactly("0", "1", "2", "3", "4", "5");
+        fixture.settle();
+        assertThat(recorder.got).containsExactly("0", "1", "2", "3", "4", "5");
         client.publish("t", 6);
-        assertThat(taker.got).hasSize(7);
+        assertThat(recorder.got).hasSize(7);
         client.publish("t", 7);
-        assertThat(taker.got).hasSize(7);
+        assertThat(recorder.got).hasSize(7);
     }
 
     @Test
-    void aSubscriptionThatEndsWithinATurnGetsNothingOfIt() {
-        ExchangeFixture world = new ExchangeFixture();
-        TopicClient client = world.client();
-        Taker taker = new Taker(() -> true);
-        Subscription subscription = subscribe(client, "t", taker);
-        world.exchange.burst().begin();
+    void aSubscriptionThatEndsDuringABurstGetsNothing() {
+        ExchangeFixture fixture = new ExchangeFixture();
+        TopicClient client = fixture.client();
+        BatchRecorder recorder = new BatchRecorder(() -> true);
+        Subscription subscription = subscribe(client, "t", recorder);
+        fixture.exchange.burst().begin();
         client.publish("t", 1);
         subscription.unsubscribe();
         client.publish("t", 2);
-        world.exchange.burst().end();
-        world.settle();
-        assertThat(taker.got).isEmpty();
+        fixture.exchange.burst().end();
+        fixture.settle();
+        assertThat(recorder.got).isEmpty();
     }
 
     @Test
-    void theTimelineHasEachMessageOnceForEachWhoGotIt() {
-        ExchangeFixture world = new ExchangeFixture();
-        TopicClient client = world.client();
+    void theTimelineHasEachDeliveryOnce() {
+        ExchangeFixture fixture = new ExchangeFixture();
+        TopicClient client = fixture.client();
         for (String id : List.of("a", "b")) {
             client.subscribe(
-                    SubscriptionSpec.of("t.*").id(id), Payload.class, new Taker(() -> true));
+                    SubscriptionSpec.of("t.*").id(id),
+                    Payload.class,
+                    new BatchRecorder(() -> true));
         }
-        client.subscribe(SubscriptionSpec.of("t.1").id("c"), Payload.class, new Taker(() -> true));
-        world.exchange.burst().begin();
+        client.subscribe(
+                SubscriptionSpec.of("t.1").id("c"), Payload.class, new BatchRecorder(() -> true));
+        fixture.exchange.burst().begin();
         for (int i = 0; i < 3; i++) {
             client.publish(Publication.on("t." + i).correlationId("m" + i));
         }
-        world.exchange.burst().end();
+        fixture.exchange.burst().end();
         for (int i = 0; i < 3; i++) {
             List<String> to =
-                    world.monitor.client().timelineOfCorrelation("m" + i).stream()
+                    fixture.monitor.client().timelineOfCorrelation("m" + i).stream()
                             .filter(event -> event.type().equals("message.delivered"))
                             .map(
                                     event ->
@@ -185,24 +189,24 @@ class BufferBypassTest {
         }
     }
 
-    /** One subscription, what it should have got, and what it was allowed. */
+    /** A subscription with its expected messages and its credit. */
     private static final class Case {
         private final String pattern;
-        private final Taker taker;
+        private final BatchRecorder recorder;
         private final Subscription subscription;
         private final List<String> due = new ArrayList<>();
         private long allowed;
 
-        Case(String pattern, long allowed, Taker taker, Subscription subscription) {
+        Case(String pattern, long allowed, BatchRecorder recorder, Subscription subscription) {
             this.pattern = pattern;
             this.allowed = allowed;
-            this.taker = taker;
+            this.recorder = recorder;
             this.subscription = subscription;
         }
 
         void check(String seed) {
-            assertThat(taker.got).as(seed).hasSizeLessThanOrEqualTo((int) allowed);
-            assertThat(due.subList(0, taker.got.size())).as(seed).isEqualTo(taker.got);
+            assertThat(recorder.got).as(seed).hasSizeLessThanOrEqualTo((int) allowed);
+            assertThat(due.subList(0, recorder.got.size())).as(seed).isEqualTo(recorder.got);
         }
     }
 
@@ -210,23 +214,23 @@ class BufferBypassTest {
     void everybodyGetsEverythingInOrderWithinItsCredit() {
         for (long seed = 0; seed < SEEDS; seed++) {
             String as = "seed " + seed;
-            ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), seed);
-            TopicClient client = world.client();
-            Random random = world.random;
+            ExchangeFixture fixture = new ExchangeFixture(PubSubSettings.defaults(), seed);
+            TopicClient client = fixture.client();
+            Random random = fixture.random;
             List<Case> cases = new ArrayList<>();
             int next = 0;
             for (int step = 0; step < 60; step++) {
                 switch (random.nextInt(6)) {
                     case 0 -> cases.add(begin(client, random));
                     case 1, 2 -> {
-                        world.exchange.burst().begin();
+                        fixture.exchange.burst().begin();
                         for (int i = random.nextInt(80); i > 0; i--) {
                             publish(client, cases, random, next++);
                         }
-                        world.exchange.burst().end();
+                        fixture.exchange.burst().end();
                     }
                     case 3 -> publish(client, cases, random, next++);
-                    case 4 -> world.step();
+                    case 4 -> fixture.step();
                     default -> {
                         if (!cases.isEmpty()) {
                             Case one = cases.get(random.nextInt(cases.size()));
@@ -246,21 +250,21 @@ class BufferBypassTest {
             }
             cases.forEach(one -> one.allowed += 10_000);
             cases.forEach(one -> one.subscription.request(10_000));
-            world.settle();
-            cases.forEach(one -> assertThat(one.taker.got).as(as).isEqualTo(one.due));
+            fixture.settle();
+            cases.forEach(one -> assertThat(one.recorder.got).as(as).isEqualTo(one.due));
         }
     }
 
     private static Case begin(TopicClient client, Random random) {
-        Taker taker = new Taker(() -> random.nextInt(4) > 0);
+        BatchRecorder recorder = new BatchRecorder(() -> random.nextInt(4) > 0);
         String pattern = random.nextBoolean() ? "t.*" : "t." + random.nextInt(2);
         int credit = random.nextInt(100);
         return new Case(
                 pattern,
                 credit,
-                taker,
+                recorder,
                 client.subscribe(
-                        SubscriptionSpec.of(pattern).credit(credit), Payload.class, taker));
+                        SubscriptionSpec.of(pattern).credit(credit), Payload.class, recorder));
     }
 
     private static void publish(TopicClient client, List<Case> cases, Random random, int number) {
@@ -277,7 +281,7 @@ class BufferBypassTest {
     void aNameThatIsTakenUpAgainMidwayMissesNothing() throws InterruptedException {
         ExecutorService pool = Executors.newFixedThreadPool(3);
         Clock clock = Clock.system();
-        int messages = 9_000; // fewer than are kept for a name
+        int messages = 9_000; // below a durable name's capacity
         try (ThreadTimers timers = new ThreadTimers(Thread::new)) {
             Exchange exchange =
                     new Exchange(
@@ -288,9 +292,9 @@ class BufferBypassTest {
                             new UnifiedRouter(ExchangeFixture.NODE),
                             Monitor.OFF);
             TopicClient client = exchange.client(ExchangeFixture.context(pool));
-            Taker taker = new Taker(() -> true);
+            BatchRecorder recorder = new BatchRecorder(() -> true);
             SubscriptionSpec spec = SubscriptionSpec.of("t").durable("d");
-            Subscription subscription = client.subscribe(spec, Payload.class, taker);
+            Subscription subscription = client.subscribe(spec, Payload.class, recorder);
             CountDownLatch done = new CountDownLatch(1);
             Thread publisher =
                     new Thread(
@@ -307,11 +311,11 @@ class BufferBypassTest {
             publisher.start();
             while (done.getCount() > 0) {
                 subscription.unsubscribe();
-                subscription = client.subscribe(spec, Payload.class, taker);
+                subscription = client.subscribe(spec, Payload.class, recorder);
             }
             publisher.join();
-            assertThat(taker.reaches(messages)).isTrue();
-            List<String> got = taker.got();
+            assertThat(recorder.reaches(messages)).isTrue();
+            List<String> got = recorder.got();
             assertThat(got).hasSize(messages);
             for (int i = 0; i < messages; i++) {
                 assertThat(got.get(i)).isEqualTo(String.valueOf(i));

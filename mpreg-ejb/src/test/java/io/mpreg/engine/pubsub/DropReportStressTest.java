@@ -49,7 +49,7 @@ class DropReportStressTest {
     }
 
     @Test
-    void everyLossCountsOnceWhoeverTellsOfIt() throws Exception {
+    void everyDropIsCountedOnce() throws Exception {
         TopicClient client = exchange.client(ExchangeFixture.context(pool));
         for (SlowConsumerPolicy policy :
                 new SlowConsumerPolicy[] {
@@ -70,7 +70,7 @@ class DropReportStressTest {
                 .containsEntry(DropReason.NEWEST, lost);
     }
 
-    /* Some of them in bursts, and one who looks at the ledger meanwhile. */
+    /* Publishes partly in bursts, and reads the ledger meanwhile. */
     private void publish(TopicClient client) {
         for (int i = 0; i < MESSAGES; i++) {
             if (i % 100 == 0) {

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is known of messages that subscribers who never read did not get. */
+/** Reports of the messages dropped for subscribers that never read. */
 class DropReportTest {
 
     private static final int BUFFER = 8;
 
-    private final ExchangeFixture world =
+    private final ExchangeFixture fixture =
             new ExchangeFixture(PubSubSettings.defaults().buffer(BUFFER), 1);
-    private final TopicClient client = world.client();
+    private final TopicClient client = fixture.client();
 
     private void deaf(String id) {
         new Inbox().on(client, SubscriptionSpec.of("a").id(id).credit(0));
@@ -40,13 +40,13 @@ class DropReportTest {
     }
 
     private List<MonitorEvent> told(Ulid message) {
-        return world.monitor.client().timelineOfCorrelation(message.toString()).stream()
+        return fixture.monitor.client().timelineOfCorrelation(message.toString()).stream()
                 .filter(event -> event.type().equals("message.dropped"))
                 .toList();
     }
 
     @Test
-    void theFirstOneIsToldOfAtOnce() {
+    void theFirstDropIsReportedImmediately() {
         deaf("s");
         List<Ulid> ids = publish(BUFFER + 1);
         assertThat(told(ids.get(0))).hasSize(1);
@@ -57,8 +57,8 @@ class DropReportTest {
         deaf("s1");
         deaf("s2");
         List<Ulid> ids = publish(500 + BUFFER);
-        world.time.advance(Duration.ofMillis(10));
-        world.settle();
+        fixture.time.advance(Duration.ofMillis(10));
+        fixture.settle();
         for (Ulid id : ids.subList(0, 500)) {
             assertThat(told(id))
                     .extracting(event -> event.details().get("subscription"))
@@ -71,22 +71,23 @@ class DropReportTest {
         for (Ulid id : ids.subList(500, ids.size())) {
             assertThat(told(id)).isEmpty();
         }
-        assertThat(world.monitor.client().metrics().get("pubsub.errors")).isEqualTo(1_000L);
+        assertThat(fixture.monitor.client().metrics().get("pubsub.errors")).isEqualTo(1_000L);
     }
 
     @Test
     void theLedgerHasAllOfThemWhenItIsAsked() {
         deaf("s");
         List<Ulid> ids = publish(1_000 + BUFFER);
-        assertThat(world.exchange.statistics().dropped()).containsEntry(DropReason.OLDEST, 1_000L);
+        assertThat(fixture.exchange.statistics().dropped())
+                .containsEntry(DropReason.OLDEST, 1_000L);
         int remembered = PubSubSettings.defaults().dropLedger();
-        assertThat(world.exchange.drops())
+        assertThat(fixture.exchange.drops())
                 .extracting(Drop::messageId)
                 .isEqualTo(ids.subList(1_000 - remembered, 1_000));
     }
 
     @Test
-    void whatWasReplacedIsNoFailure() {
+    void coalescingIsNoFailure() {
         SubscriptionSpec spec =
                 SubscriptionSpec.of("a")
                         .onSlow(SlowConsumerPolicy.COALESCE)
@@ -100,7 +101,7 @@ class DropReportTest {
             Publication publication = Publication.on("a").payload(i).header("k", key);
             ids.add(client.publish(publication).messageId());
         }
-        assertThat(world.exchange.statistics().dropped())
+        assertThat(fixture.exchange.statistics().dropped())
                 .containsAllEntriesOf(
                         Map.of(DropReason.COALESCED, (long) BUFFER, DropReason.OLDEST, 1L));
         assertThat(told(ids.get(0))).singleElement().matches(MonitorEvent::success);
@@ -108,17 +109,17 @@ class DropReportTest {
     }
 
     @Test
-    void nobodyComesByWhileNothingIsLost() {
+    void noSweepRunsWithoutDrops() {
         deaf("s");
         List<Ulid> ids = publish(BUFFER + 100);
         for (int i = 0; i < 2; i++) {
-            // What was lost since the last time, and then nothing more.
-            world.time.advance(Duration.ofMillis(10));
-            world.settle();
+            // One sweep reports the new drops, and then the sweeps stop.
+            fixture.time.advance(Duration.ofMillis(10));
+            fixture.settle();
         }
-        world.time.advance(Duration.ofSeconds(1));
-        assertThat(world.tasks).isEmpty();
-        // And the next one is told of at once again.
+        fixture.time.advance(Duration.ofSeconds(1));
+        assertThat(fixture.tasks).isEmpty();
+        // The next drop is reported immediately again.
         publish(1);
         assertThat(told(ids.get(100))).hasSize(1);
     }

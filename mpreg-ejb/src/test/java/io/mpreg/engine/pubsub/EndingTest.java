@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a subscriber in the node's process learns of the end of its subscription. */
+/** The end of a subscription, as a subscriber in the node's process sees it. */
 class EndingTest {
 
-    private final ExchangeFixture world =
+    private final ExchangeFixture fixture =
             new ExchangeFixture(PubSubSettings.defaults().buffer(2), 1);
-    private final TopicClient client = world.client();
+    private final TopicClient client = fixture.client();
     private final Inbox inbox = new Inbox();
     private final List<String> ends = new ArrayList<>();
 
@@ -47,13 +47,13 @@ class EndingTest {
             client.publish("a.b", i);
         }
         assertThat(ends).isEmpty();
-        world.settle();
+        fixture.settle();
         assertThat(ends).containsExactly("s LIMIT_REACHED");
         assertThat(subscription.ended().toCompletableFuture().handle((none, why) -> why))
                 .isCompletedWithValueMatching(EndingTest::saysWhatToDo);
         int heard = inbox.messages.size();
         client.publish("a.b", 9);
-        world.settle();
+        fixture.settle();
         assertThat(inbox.messages).hasSize(heard);
         assertThat(subscription.unsubscribe()).isFalse();
         assertThat(ends).hasSize(1);
@@ -76,15 +76,15 @@ class EndingTest {
         watched(client, SubscriptionSpec.of("a").id("s1")).close();
         watched(client, SubscriptionSpec.of("a").id("s2"));
         watched(client, SubscriptionSpec.of("b").id("s2"));
-        world.settle();
+        fixture.settle();
         assertThat(ends).containsExactlyInAnyOrder("s1 null", "s2 null");
-        world.exchange.close();
-        world.settle();
+        fixture.exchange.close();
+        fixture.settle();
         assertThat(ends).hasSize(3).allMatch(end -> end.endsWith(" null"));
     }
 
     @Test
-    void whoAsksLaterIsToldAtOnce() {
+    void aStageRequestedAfterTheEndIsComplete() {
         Subscription subscription = inbox.on(client, SubscriptionSpec.of("a"));
         subscription.close();
         assertThat(subscription.ended().toCompletableFuture()).isCompleted();
@@ -93,13 +93,13 @@ class EndingTest {
     @Test
     void oneWhoseDurableNameIsTakenOverFails() {
         watched(client, SubscriptionSpec.of("a").id("s1").durable("d"));
-        watched(world.client(), SubscriptionSpec.of("a").id("s2").durable("d"));
-        world.settle();
+        watched(fixture.client(), SubscriptionSpec.of("a").id("s2").durable("d"));
+        fixture.settle();
         assertThat(ends).containsExactly("s1 CONFLICT");
-        // Who leaves by itself is not taken over.
-        watched(world.client(), SubscriptionSpec.of("b").id("s3").durable("e")).close();
-        watched(world.client(), SubscriptionSpec.of("b").id("s4").durable("e"));
-        world.settle();
+        // A subscriber that has left gets no takeover error.
+        watched(fixture.client(), SubscriptionSpec.of("b").id("s3").durable("e")).close();
+        watched(fixture.client(), SubscriptionSpec.of("b").id("s4").durable("e"));
+        fixture.settle();
         assertThat(ends).containsExactly("s1 CONFLICT", "s3 null");
     }
 }

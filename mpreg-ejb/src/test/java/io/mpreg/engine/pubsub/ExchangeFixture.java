@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Executor;
 
-/** One node's pub/sub on virtual time, whose tasks run when and in the order the seed says. */
+/** An exchange on virtual time, whose tasks run on demand in an order chosen by the seed. */
 public final class ExchangeFixture {
 
     static final NodeInfo NODE = new NodeInfo("n1", "c1", "test");
@@ -89,12 +89,12 @@ public final class ExchangeFixture {
     }
 
     public void settle() {
-        while (step()) {
-            continue;
+        while (!tasks.isEmpty()) {
+            step();
         }
     }
 
-    /** Notes the bodies of what a listener gets. */
+    /** A listener that records its messages. */
     static final class Inbox implements MessageListener<String> {
         final List<Message<String>> messages = new ArrayList<>();
 
@@ -120,7 +120,7 @@ public final class ExchangeFixture {
         }
 
         @Override
-        @SuppressWarnings("unchecked")
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as in ValueCodec
         public <T> T decode(Payload payload, Type type) {
             if (type == Integer.class) {
                 return (T) Integer.valueOf(payload.text());

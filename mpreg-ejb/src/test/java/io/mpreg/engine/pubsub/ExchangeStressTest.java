@@ -57,7 +57,7 @@ class ExchangeStressTest {
     }
 
     @Test
-    void comersAndGoersMissNothingAndGetNothingTwice() throws InterruptedException {
+    void changingSubscribersSeeNoGapOrDuplicate() throws InterruptedException {
         PubSubSettings settings =
                 PubSubSettings.defaults()
                         .buffer(PUBLISHERS * MESSAGES)
@@ -74,6 +74,8 @@ class ExchangeStressTest {
                                     for (int i = 0; i < MESSAGES; i++) {
                                         client.publish(topic, i);
                                     }
+                                } catch (RuntimeException | Error e) {
+                                    wrong.add("a publisher failed: " + e);
                                 } finally {
                                     done.countDown();
                                 }
@@ -81,7 +83,7 @@ class ExchangeStressTest {
             publisher.start();
         }
         List<Watch> watches = new ArrayList<>();
-        while (done.getCount() > 0) {
+        while (watches.isEmpty() || done.getCount() > 0) {
             Watch watch = new Watch();
             watch.subscription =
                     client.subscribe(
@@ -96,7 +98,7 @@ class ExchangeStressTest {
             }
         }
         for (Watch watch : watches) {
-            watch.complete.await(20, TimeUnit.SECONDS);
+            assertThat(watch.complete.await(20, TimeUnit.SECONDS)).as("wrong: %s", wrong).isTrue();
             assertThat(watch.next.values()).as("wrong: %s", wrong).containsOnly(MESSAGES);
         }
         assertThat(wrong).isEmpty();

@@ -26,15 +26,15 @@ import org.junit.jupiter.api.Test;
 
 class ExchangeTest {
 
-    private final ExchangeFixture world = new ExchangeFixture();
-    private final TopicClient client = world.client();
+    private final ExchangeFixture fixture = new ExchangeFixture();
+    private final TopicClient client = fixture.client();
     private final Inbox inbox = new Inbox();
 
     @Test
     void aMessageThatMatchesSeveralPatternsComesOnce() {
         inbox.on(client, SubscriptionSpec.of("a.*", "a.#", "#"));
         PublishReceipt receipt = client.publish("a.b", "one");
-        world.settle();
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("one");
         assertThat(receipt.matched()).isEqualTo(1);
         assertThat(receipt.correlationId()).isEqualTo(receipt.messageId().toString());
@@ -42,13 +42,13 @@ class ExchangeTest {
     }
 
     @Test
-    void aFilterLetsPassWhatHasItsHeaders() {
+    void aFilterMatchesHeaders() {
         inbox.on(client, SubscriptionSpec.of("a").filter(Map.of("k", "1")));
         assertThat(client.publish(Publication.on("a").payload("no").header("k", "2")).matched())
                 .isZero();
         assertThat(client.publish(Publication.on("a").payload("yes").header("k", "1")).matched())
                 .isOne();
-        world.settle();
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("yes");
     }
 
@@ -69,7 +69,7 @@ class ExchangeTest {
         inbox.on(client, SubscriptionSpec.of("mpreg.pubsub.#"));
         Subscription watched = new Inbox().on(client, SubscriptionSpec.of("a").id("x y"));
         watched.close();
-        world.settle();
+        fixture.settle();
         assertThat(inbox.messages)
                 .extracting(Message::topic)
                 .contains(
@@ -85,17 +85,17 @@ class ExchangeTest {
         Subscription second = later.on(client, SubscriptionSpec.of("b").id("s"));
         assertThat(client.publish("a", "1").matched()).isZero();
         assertThat(client.publish("b", "2").matched()).isOne();
-        world.settle();
+        fixture.settle();
         assertThat(later.bodies()).containsExactly("2");
         assertThat(first.unsubscribe()).isFalse();
         assertThat(second.unsubscribe()).isTrue();
-        assertThat(world.exchange.statistics().subscriptions()).isZero();
+        assertThat(fixture.exchange.statistics().subscriptions()).isZero();
     }
 
     @Test
     void idsBelongToTheClient() {
         inbox.on(client, SubscriptionSpec.of("a").id("s"));
-        new Inbox().on(world.client(), SubscriptionSpec.of("a").id("s"));
+        new Inbox().on(fixture.client(), SubscriptionSpec.of("a").id("s"));
         assertThat(client.publish("a", "1").matched()).isEqualTo(2);
     }
 
@@ -104,7 +104,7 @@ class ExchangeTest {
         Subscription subscription = inbox.on(client, SubscriptionSpec.of("a"));
         client.publish("a", "1");
         assertThat(subscription.unsubscribe()).isTrue();
-        world.settle();
+        fixture.settle();
         assertThat(inbox.messages).isEmpty();
     }
 
@@ -122,7 +122,7 @@ class ExchangeTest {
                         });
         client.publish("a", "1");
         client.publish("a", "2");
-        world.settle();
+        fixture.settle();
         assertThat(got).containsExactly("1");
     }
 
@@ -138,59 +138,59 @@ class ExchangeTest {
                 });
         client.publish("a", "1");
         client.publish("a", "2");
-        world.settle();
+        fixture.settle();
         assertThat(got).containsExactly("1", "2");
-        assertThat(world.exchange.statistics().failed()).isEqualTo(2);
+        assertThat(fixture.exchange.statistics().failed()).isEqualTo(2);
     }
 
     @Test
-    void whatCannotBeReadIsToldOnTheControlPlane() {
+    void anUnreadablePayloadRaisesAControlEvent() {
         inbox.on(client, SubscriptionSpec.of("mpreg.pubsub.subscription.*.failed"));
         List<Integer> numbers = new ArrayList<>();
         client.<Integer>subscribe(
                 SubscriptionSpec.of("a").id("n"), Integer.class, m -> numbers.add(m.body()));
         client.publish("a", "no number");
         client.publish("a", 7);
-        world.settle();
+        fixture.settle();
         assertThat(numbers).containsExactly(7);
         assertThat(inbox.messages)
                 .extracting(Message::topic)
                 .containsExactly("mpreg.pubsub.subscription.n.failed");
         assertThat(inbox.messages.get(0).payload().text()).contains("MPREG-2002", "\"a\"");
-        assertThat(world.exchange.statistics().unreadable()).isOne();
+        assertThat(fixture.exchange.statistics().unreadable()).isOne();
     }
 
     @Test
-    void creditLetsSoManyPass() {
+    void creditLimitsDeliveries() {
         Subscription subscription = inbox.on(client, SubscriptionSpec.of("a").credit(1));
         for (int i = 0; i < 4; i++) {
             client.publish("a", i);
         }
-        world.settle();
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("0");
         subscription.request(2);
-        world.settle();
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("0", "1", "2");
     }
 
     @Test
     void theBacklogComesFirstAndFlagged() {
         client.publish("a.1", "old");
-        world.time.advance(Duration.ofMinutes(10));
+        fixture.time.advance(Duration.ofMinutes(10));
         PublishReceipt cursor = client.publish("a.2", "x");
         client.publish("a.1", "y");
         client.publish("b", "other");
         Subscription subscription =
                 inbox.on(client, SubscriptionSpec.of("a.*").backlog(Duration.ofMinutes(5)));
         client.publish("a.1", "live");
-        world.settle();
+        fixture.settle();
         assertThat(subscription.replayed()).isEqualTo(2);
         assertThat(inbox.bodies()).containsExactly("x", "y", "live");
         assertThat(inbox.messages).extracting(Message::replayed).containsExactly(true, true, false);
 
         Inbox since = new Inbox();
         since.on(client, SubscriptionSpec.of("a.*").since(cursor.messageId()));
-        world.settle();
+        fixture.settle();
         assertThat(since.bodies()).containsExactly("y", "live");
     }
 
@@ -198,7 +198,7 @@ class ExchangeTest {
     void latestIsTheNewestOfEachTopic() {
         for (int i = 0; i < 10; i++) {
             client.publish("a." + i % 3, i);
-            world.time.advance(Duration.ofMinutes(30));
+            fixture.time.advance(Duration.ofMinutes(30));
         }
         assertThat(client.latest("a.*", 2))
                 .extracting(m -> m.payload().text())
@@ -214,23 +214,23 @@ class ExchangeTest {
         SubscriptionSpec spec = SubscriptionSpec.of("a", "b").durable("d");
         Subscription first = inbox.on(client, spec);
         client.publish("a", "1");
-        world.settle();
+        fixture.settle();
         client.publish("a", "2");
         assertThat(first.unsubscribe()).isTrue();
         assertThat(first.unsubscribe()).isFalse();
         client.publish("b", "3");
-        world.settle();
+        fixture.settle();
         Inbox later = new Inbox();
-        Subscription second = later.on(world.client(), spec);
+        Subscription second = later.on(fixture.client(), spec);
         client.publish("a", "4");
-        world.settle();
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("1");
         assertThat(second.replayed()).isEqualTo(2);
         assertThat(later.bodies()).containsExactly("2", "3", "4");
         second.close();
-        world.time.advance(Duration.ofHours(25));
-        world.settle();
-        assertThat(world.exchange.statistics().subscriptions()).isZero();
+        fixture.time.advance(Duration.ofHours(25));
+        fixture.settle();
+        assertThat(fixture.exchange.statistics().subscriptions()).isZero();
     }
 
     @Test
@@ -254,11 +254,11 @@ class ExchangeTest {
         Inbox other = new Inbox();
         SubscriptionSpec spec = SubscriptionSpec.of("a").group("g", GroupChoice.ROUND_ROBIN);
         inbox.on(client, spec);
-        other.on(world.client(), spec);
+        other.on(fixture.client(), spec);
         for (int i = 0; i < 10; i++) {
             assertThat(client.publish("a", i).matched()).isOne();
         }
-        world.settle();
+        fixture.settle();
         assertThat(inbox.messages).hasSize(5);
         assertThat(other.messages).hasSize(5);
     }
@@ -276,7 +276,7 @@ class ExchangeTest {
         for (int i = 0; i < 60; i++) {
             client.publish(Publication.on("a").payload(i % 20).header("k", "k" + i % 20));
         }
-        world.settle();
+        fixture.settle();
         int keys = 0;
         for (Inbox member : members) {
             keys += (int) member.bodies().stream().distinct().count();
@@ -286,7 +286,7 @@ class ExchangeTest {
 
     @Test
     void anExecutorThatRunsAtOnceKeepsOrder() {
-        TopicClient direct = world.client(Runnable::run);
+        TopicClient direct = fixture.client(Runnable::run);
         List<String> got = new ArrayList<>();
         direct.<String>subscribe(
                 "a",
@@ -305,7 +305,7 @@ class ExchangeTest {
     void anExecutorThatRefusesIsAskedAgain() {
         boolean[] refuse = {true};
         TopicClient odd =
-                world.client(
+                fixture.client(
                         task -> {
                             if (refuse[0]) {
                                 throw new java.util.concurrent.RejectedExecutionException("test");
@@ -315,7 +315,7 @@ class ExchangeTest {
         inbox.on(odd, SubscriptionSpec.of("a"));
         odd.publish("a", "1");
         refuse[0] = false;
-        world.time.advance(Duration.ofSeconds(1));
+        fixture.time.advance(Duration.ofSeconds(1));
         assertThat(inbox.bodies()).containsExactly("1");
     }
 
@@ -323,8 +323,8 @@ class ExchangeTest {
     void theTimelineOfAMessageIsKnown() {
         inbox.on(client, SubscriptionSpec.of("a"));
         PublishReceipt receipt = client.publish("a", "1");
-        world.settle();
-        assertThat(world.monitor.client().timelineOfCorrelation(receipt.correlationId()))
+        fixture.settle();
+        assertThat(fixture.monitor.client().timelineOfCorrelation(receipt.correlationId()))
                 .extracting(MonitorEvent::type)
                 .containsExactly("message.published", "message.delivered");
     }
@@ -374,16 +374,16 @@ class ExchangeTest {
     }
 
     @Test
-    void whatWaitsForAMemberThatLeavesGoesToTheOthers() {
+    void aLeavingMemberHandsOverItsMessages() {
         Inbox other = new Inbox();
         SubscriptionSpec spec = SubscriptionSpec.of("a").group("g", GroupChoice.ROUND_ROBIN);
         Subscription leaving = inbox.on(client, spec);
-        other.on(world.client(), spec);
+        other.on(fixture.client(), spec);
         for (int i = 0; i < 10; i++) {
             client.publish("a", i);
         }
         leaving.close();
-        world.settle();
+        fixture.settle();
         assertThat(inbox.messages).isEmpty();
         assertThat(other.messages).hasSize(10);
     }
@@ -401,11 +401,11 @@ class ExchangeTest {
                             got.add(message.body());
                             self[0].unsubscribe();
                         });
-        inbox.on(world.client(), spec);
+        inbox.on(fixture.client(), spec);
         for (int i = 0; i < 10; i++) {
             client.publish("a", i);
         }
-        world.settle();
+        fixture.settle();
         assertThat(got).hasSize(1);
         got.addAll(inbox.bodies());
         assertThat(got).doesNotHaveDuplicates().hasSize(10);
@@ -414,11 +414,11 @@ class ExchangeTest {
     @Test
     void afterTheEndEverythingIsRefused() {
         inbox.on(client, SubscriptionSpec.of("a"));
-        world.exchange.close();
+        fixture.exchange.close();
         assertThatThrownBy(() -> client.publish("a", 1))
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
-        assertThat(world.exchange.statistics().subscriptions()).isZero();
+        assertThat(fixture.exchange.statistics().subscriptions()).isZero();
     }
 }

@@ -50,6 +50,7 @@ final class InMemoryDurableStore implements DurableStore {
         return ticket;
     }
 
+    @SuppressWarnings("ReferenceEquality") // equal messages have separate tickets
     private Ticket ticket(String name, UnifiedMessage message) {
         return () -> {
             List<UnifiedMessage> kept = messages.get(name);

@@ -24,28 +24,28 @@ class PersistentNamesTest {
             SubscriptionSpec.of("a.#").durable("d").persistent(true);
 
     private final InMemoryDurableStore store = new InMemoryDurableStore();
-    private ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
+    private ExchangeFixture fixture = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     private final Inbox inbox = new Inbox();
 
     private void restart() {
-        world.exchange.close();
-        world = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
+        fixture.exchange.close();
+        fixture = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     }
 
     @Test
-    void whatWaitsSurvivesARestart() {
-        Subscription first = inbox.on(world.client(), SPEC);
-        world.client().publish("a.x", "delivered");
-        world.settle();
+    void pendingMessagesSurviveARestart() {
+        Subscription first = inbox.on(fixture.client(), SPEC);
+        fixture.client().publish("a.x", "delivered");
+        fixture.settle();
         first.close();
-        world.client().publish("a.x", "1");
-        world.client().publish("b", "other");
+        fixture.client().publish("a.x", "1");
+        fixture.client().publish("b", "other");
         restart();
-        world.client().publish("a.y", "2");
+        fixture.client().publish("a.y", "2");
         Inbox later = new Inbox();
-        Subscription second = later.on(world.client(), SPEC);
-        world.client().publish("a.z", "3");
-        world.settle();
+        Subscription second = later.on(fixture.client(), SPEC);
+        fixture.client().publish("a.z", "3");
+        fixture.settle();
         assertThat(second.replayed()).isEqualTo(2);
         assertThat(later.bodies()).containsExactly("1", "2", "3");
         assertThat(later.messages).extracting(Message::replayed).containsExactly(true, true, false);
@@ -54,14 +54,14 @@ class PersistentNamesTest {
     }
 
     @Test
-    void whatANodeHadNotDeliveredWhenItStoppedComesAfterwards() {
-        inbox.on(world.client(), SPEC);
-        world.client().publish("a", "1");
-        world.client().publish("a", "2");
+    void undeliveredMessagesArriveAfterARestart() {
+        inbox.on(fixture.client(), SPEC);
+        fixture.client().publish("a", "1");
+        fixture.client().publish("a", "2");
         restart();
         Inbox later = new Inbox();
-        later.on(world.client(), SPEC);
-        world.settle();
+        later.on(fixture.client(), SPEC);
+        fixture.settle();
         assertThat(inbox.messages).isEmpty();
         assertThat(later.bodies()).containsExactly("1", "2");
     }
@@ -81,43 +81,43 @@ class PersistentNamesTest {
 
     @Test
     void aNameThatExpiresIsForgotten() {
-        inbox.on(world.client(), SPEC).close();
-        world.client().publish("a", "1");
+        inbox.on(fixture.client(), SPEC).close();
+        fixture.client().publish("a", "1");
         assertThat(store.waiting()).isOne();
         restart();
-        world.time.advance(Duration.ofHours(25));
-        world.settle();
+        fixture.time.advance(Duration.ofHours(25));
+        fixture.settle();
         assertThat(store.names).isEmpty();
         assertThat(store.waiting()).isZero();
-        assertThat(world.exchange.statistics().subscriptions()).isZero();
+        assertThat(fixture.exchange.statistics().subscriptions()).isZero();
     }
 
     @Test
     void aNameMayBecomePersistentAndCeaseToBe() {
         SubscriptionSpec inMemory = SPEC.persistent(false);
-        inbox.on(world.client(), inMemory).close();
-        world.client().publish("a", "1");
+        inbox.on(fixture.client(), inMemory).close();
+        fixture.client().publish("a", "1");
         assertThat(store.waiting()).isZero();
-        inbox.on(world.client(), SPEC.credit(0)).close();
+        inbox.on(fixture.client(), SPEC.credit(0)).close();
         assertThat(store.waiting()).isOne();
-        inbox.on(world.client(), inMemory.credit(0)).close();
+        inbox.on(fixture.client(), inMemory.credit(0)).close();
         assertThat(store.waiting()).isZero();
         assertThat(store.names).isEmpty();
-        inbox.on(world.client(), inMemory);
-        world.settle();
+        inbox.on(fixture.client(), inMemory);
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("1");
     }
 
     @Test
-    void whatTheStoreDoesNotTakeWaitsInMemory() {
-        Subscription first = inbox.on(world.client(), SPEC);
+    void unsavedMessagesWaitInMemory() {
+        Subscription first = inbox.on(fixture.client(), SPEC);
         store.refuses = true;
         first.close();
-        world.client().publish("a", "1");
-        inbox.on(world.client(), SPEC);
-        world.settle();
+        fixture.client().publish("a", "1");
+        inbox.on(fixture.client(), SPEC);
+        fixture.settle();
         assertThat(inbox.bodies()).containsExactly("1");
-        assertThat(world.exchange.statistics().unsaved()).isOne();
+        assertThat(fixture.exchange.statistics().unsaved()).isOne();
     }
 
     @Test

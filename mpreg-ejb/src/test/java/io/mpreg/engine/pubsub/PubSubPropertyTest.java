@@ -27,7 +27,7 @@ class PubSubPropertyTest {
     private static final String[] PATTERNS = {"#", "a.*", "*.x", "a.#.x", "b.y", "#.y"};
     private static final String[] TOPICS = {"a.x", "a.y", "b.x", "b.y", "a.b.x"};
 
-    /** A subscriber, and what it should get. */
+    /** A subscriber with its expected messages. */
     private static final class Watch {
         final Inbox inbox = new Inbox();
         final List<String> expected = new ArrayList<>();
@@ -58,8 +58,8 @@ class PubSubPropertyTest {
     @Test
     void everySubscriberGetsItsMessagesOnceAndInOrderWithAndWithoutReplay() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), seed);
-            TopicClient client = world.client();
+            ExchangeFixture fixture = new ExchangeFixture(PubSubSettings.defaults(), seed);
+            TopicClient client = fixture.client();
             Random random = new Random(seed);
             Map<String, String> history = new LinkedHashMap<>();
             List<Watch> watches = new ArrayList<>();
@@ -68,11 +68,11 @@ class PubSubPropertyTest {
                 switch (random.nextInt(8)) {
                     case 0 -> watches.add(subscribe(client, random, history));
                     case 1 -> leave(watches, random);
-                    case 2, 3 -> world.step();
+                    case 2, 3 -> fixture.step();
                     default -> publish(client, random, history, watches, number);
                 }
             }
-            world.settle();
+            fixture.settle();
             for (Watch watch : watches) {
                 List<String> bodies = watch.inbox.bodies();
                 if (watch.atEnd >= 0) {
@@ -138,9 +138,9 @@ class PubSubPropertyTest {
             Random random = new Random(seed);
             int bound = 1 + random.nextInt(8);
             int count = random.nextInt(40);
-            ExchangeFixture world =
+            ExchangeFixture fixture =
                     new ExchangeFixture(PubSubSettings.defaults().buffer(bound), seed);
-            TopicClient client = world.client();
+            TopicClient client = fixture.client();
             Inbox oldest = new Inbox();
             Inbox newest = new Inbox();
             Inbox coalesced = new Inbox();
@@ -157,7 +157,7 @@ class PubSubPropertyTest {
                 last.put(key, String.valueOf(i));
                 client.publish(Publication.on("a").payload(i).header("k", key));
             }
-            world.settle();
+            fixture.settle();
             int kept = Math.min(bound, count);
             assertThat(oldest.bodies())
                     .as("seed %d", seed)
@@ -166,7 +166,7 @@ class PubSubPropertyTest {
             assertThat(coalesced.bodies())
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(last.values());
-            Map<DropReason, Long> drops = world.exchange.statistics().dropped();
+            Map<DropReason, Long> drops = fixture.exchange.statistics().dropped();
             assertThat(drops.get(DropReason.OLDEST)).isEqualTo(count - kept);
             assertThat(drops.get(DropReason.NEWEST)).isEqualTo(count - kept);
             assertThat(drops.get(DropReason.COALESCED)).isEqualTo(count - last.size());
@@ -177,8 +177,8 @@ class PubSubPropertyTest {
     void aDurableNameKeepsTheNewestUpToItsLimit() {
         PubSubSettings few = PubSubSettings.defaults().durable(5, Duration.ofHours(24));
         for (long seed = 0; seed < SEEDS; seed++) {
-            ExchangeFixture world = new ExchangeFixture(few, seed);
-            TopicClient client = world.client();
+            ExchangeFixture fixture = new ExchangeFixture(few, seed);
+            TopicClient client = fixture.client();
             SubscriptionSpec spec = SubscriptionSpec.of("a").durable("d");
             new Inbox().on(client, spec).close();
             int count = new Random(seed).nextInt(12);
@@ -187,7 +187,7 @@ class PubSubPropertyTest {
             }
             Inbox inbox = new Inbox();
             inbox.on(client, spec);
-            world.settle();
+            fixture.settle();
             assertThat(inbox.messages).as("seed %d", seed).hasSize(Math.min(5, count));
             assertThat(inbox.messages).allMatch(Message::replayed);
         }
@@ -196,8 +196,8 @@ class PubSubPropertyTest {
     @Test
     void aGroupGivesEachMessageToOneAndToAllAlike() {
         for (long seed = 0; seed < SEEDS; seed++) {
-            ExchangeFixture world = new ExchangeFixture(PubSubSettings.defaults(), seed);
-            TopicClient client = world.client();
+            ExchangeFixture fixture = new ExchangeFixture(PubSubSettings.defaults(), seed);
+            TopicClient client = fixture.client();
             Random random = new Random(seed);
             GroupChoice choice =
                     random.nextBoolean() ? GroupChoice.ROUND_ROBIN : GroupChoice.LEAST_LOADED;
@@ -211,7 +211,7 @@ class PubSubPropertyTest {
             for (int i = 0; i < count; i++) {
                 client.publish(random.nextBoolean() ? "a" : "b", i);
             }
-            world.settle();
+            fixture.settle();
             List<String> all = new ArrayList<>();
             for (Inbox member : members) {
                 all.addAll(member.bodies());
@@ -226,16 +226,16 @@ class PubSubPropertyTest {
     @Test
     void theBacklogKeepsItsBounds() {
         for (long seed = 0; seed < 30; seed++) {
-            ExchangeFixture world =
+            ExchangeFixture fixture =
                     new ExchangeFixture(
                             PubSubSettings.defaults().backlog(Duration.ofHours(1), 10, 20_000),
                             seed);
-            TopicClient client = world.client();
+            TopicClient client = fixture.client();
             Random random = new Random(seed);
             int topics = 1 + random.nextInt(60);
             for (int i = 0; i < 500; i++) {
                 client.publish("t." + random.nextInt(topics), "x".repeat(random.nextInt(200)));
-                assertThat(world.exchange.statistics().backlogBytes())
+                assertThat(fixture.exchange.statistics().backlogBytes())
                         .as("seed %d", seed)
                         .isBetween(0L, 20_000L);
             }
@@ -245,11 +245,11 @@ class PubSubPropertyTest {
                             .replayed();
             assertThat((long) replayed)
                     .as("seed %d", seed)
-                    .isEqualTo(world.exchange.statistics().backlogMessages())
+                    .isEqualTo(fixture.exchange.statistics().backlogMessages())
                     .isLessThanOrEqualTo(10L * topics);
-            world.time.advance(Duration.ofHours(2));
-            world.settle();
-            assertThat(world.exchange.statistics().backlogMessages())
+            fixture.time.advance(Duration.ofHours(2));
+            fixture.settle();
+            assertThat(fixture.exchange.statistics().backlogMessages())
                     .as("only the newest of each topic is left, seed %d", seed)
                     .isEqualTo(client.latest("#", 1000).size());
         }

@@ -35,7 +35,7 @@ class ReplaySeamStressTest {
     private final ThreadTimers timers = new ThreadTimers(Thread::new);
     private final ExecutorService pool = Executors.newFixedThreadPool(2);
 
-    // Of the one listener at a time.
+    // Used by one listener at a time.
     private final int[] next = new int[PUBLISHERS];
     private final List<String> wrong = new ArrayList<>();
     private final AtomicInteger seen = new AtomicInteger();
@@ -49,7 +49,7 @@ class ReplaySeamStressTest {
     }
 
     @Test
-    void whoComesBackAfterTheLastMessageThatItSawMissesNothing() throws InterruptedException {
+    void resumingAfterTheLastMessageMissesNothing() throws InterruptedException {
         Clock clock = Clock.system();
         Exchange exchange =
                 new Exchange(

@@ -32,18 +32,18 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Where the past of a subscription ends and its present begins. */
+/** The seam between replayed and live messages. */
 class ReplayTest {
 
-    private final ExchangeFixture world = new ExchangeFixture();
-    private final TopicClient client = world.client(Runnable::run);
+    private final ExchangeFixture fixture = new ExchangeFixture();
+    private final TopicClient client = fixture.client(Runnable::run);
     private final Inbox inbox = new Inbox();
 
     @Test
     @Timeout(60)
-    void whoComesWhileAMessageIsOnItsWayGetsItOnceAndInOrder() throws InterruptedException {
+    void subscribingDuringADispatchGetsTheMessageOnce() throws InterruptedException {
         Gatekeeper keeper = new Gatekeeper();
-        world.router.add(TopicPattern.of("a.#"), keeper);
+        fixture.router.add(TopicPattern.of("a.#"), keeper);
         client.publish("b", 0);
         Thread publisher =
                 new Thread(
@@ -69,22 +69,23 @@ class ReplayTest {
     }
 
     @Test
-    void thePastEndsWhereTheSubscriptionIsFiled() {
-        Platform platform = new Platform(world.time, world.time, Runnable::run, Thread::new);
-        ExchangeContext hub =
+    void theReplayEndsAtTheRegistration() {
+        Platform platform = new Platform(fixture.time, fixture.time, Runnable::run, Thread::new);
+        ExchangeContext shared =
                 new ExchangeContext(
                         PubSubSettings.defaults(),
                         ExchangeFixture.NODE,
                         platform,
-                        new UlidSource(world.time, world.random),
-                        world.router,
-                        world.monitor,
+                        new UlidSource(fixture.time, fixture.random),
+                        fixture.router,
+                        fixture.monitor,
                         MemoryBudget.unlimited());
         Backlog backlog =
-                new Backlog(hub.settings, world.time, hub.sequencer, MemoryBudget.unlimited());
+                new Backlog(
+                        shared.settings, fixture.time, shared.sequencer, MemoryBudget.unlimited());
         SubscriptionSpec spec = SubscriptionSpec.of("a").backlog(Duration.ofMinutes(1));
         BacklogReplay replay =
-                new BacklogReplay(backlog, spec, SubscriptionTerms.of(spec, hub.settings));
+                new BacklogReplay(backlog, spec, SubscriptionTerms.of(spec, shared.settings));
         backlog.add(message("1"), 0);
         replay.register(() -> {});
         backlog.add(message("2"), 0);
@@ -103,11 +104,11 @@ class ReplayTest {
                 Payload.json(body),
                 Headers.NONE,
                 Provenance.local(MpregSystem.PUBSUB, ExchangeFixture.NODE.cluster()),
-                world.time.millis(),
+                fixture.time.millis(),
                 UnifiedMessage.NO_DEADLINE);
     }
 
-    /** Holds whatever comes until it is told to let it go. */
+    /** A receiver that blocks the dispatch until it is opened. */
     private static final class Gatekeeper implements RouteReceiver {
         final CountDownLatch asked = new CountDownLatch(1);
         final CountDownLatch open = new CountDownLatch(1);

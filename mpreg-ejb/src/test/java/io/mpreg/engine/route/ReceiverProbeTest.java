@@ -26,16 +26,16 @@ class ReceiverProbeTest {
         UnifiedRouter router = new UnifiedRouter(new NodeInfo("n", "c", "test"));
         TopicName topic = TopicName.of("mpreg.cache.events.r.put");
         BooleanSupplier audience = router.audience(topic, MessageKind.CACHE);
-        Interest[] filed = new Interest[PATTERNS.length];
+        Interest[] registered = new Interest[PATTERNS.length];
         for (int step = 0; step < 5_000; step++) {
             int at = random.nextInt(PATTERNS.length);
             TopicPattern pattern = TopicPattern.of(PATTERNS[at]);
-            if (filed[at] == null) {
-                filed[at] = interest("i" + step);
-                router.add(pattern, filed[at]);
+            if (registered[at] == null) {
+                registered[at] = interest("i" + step);
+                router.add(pattern, registered[at]);
             } else {
-                router.remove(pattern, filed[at]);
-                filed[at] = null;
+                router.remove(pattern, registered[at]);
+                registered[at] = null;
             }
             for (int look = random.nextInt(3); look >= 0; look--) {
                 assertThat(audience.getAsBoolean())

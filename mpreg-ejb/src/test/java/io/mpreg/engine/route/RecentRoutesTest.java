@@ -55,24 +55,25 @@ class RecentRoutesTest {
     void noMessageMissesAChange() {
         long seed = 3;
         Random random = new Random(seed);
-        Interest[] filed = new Interest[PATTERNS.length];
+        Interest[] registered = new Interest[PATTERNS.length];
         for (int step = 0; step < 20_000; step++) {
             if (random.nextInt(8) == 0) {
                 int at = random.nextInt(PATTERNS.length);
                 TopicPattern pattern = TopicPattern.of(PATTERNS[at]);
-                if (filed[at] == null) {
-                    filed[at] = new StubInterest(InterestKind.HANDLER, "i" + step, Reach.LOCAL);
-                    router.add(pattern, filed[at]);
+                if (registered[at] == null) {
+                    registered[at] =
+                            new StubInterest(InterestKind.HANDLER, "i" + step, Reach.LOCAL);
+                    router.add(pattern, registered[at]);
                 } else {
-                    router.remove(pattern, filed[at]);
-                    filed[at] = null;
+                    router.remove(pattern, registered[at]);
+                    registered[at] = null;
                 }
             }
             TopicName topic = TOPICS[random.nextInt(TOPICS.length)];
             Set<String> wanted = new HashSet<>();
             for (int i = 0; i < PATTERNS.length; i++) {
-                if (filed[i] != null && TopicPattern.of(PATTERNS[i]).matches(topic)) {
-                    wanted.add(filed[i].id());
+                if (registered[i] != null && TopicPattern.of(PATTERNS[i]).matches(topic)) {
+                    wanted.add(registered[i].id());
                 }
             }
             assertThat(ids(router.dispatch(message(topic, Headers.NONE, Priority.NORMAL))))

@@ -30,7 +30,7 @@ class RouterStressTest {
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS + 1);
         AtomicBoolean done = new AtomicBoolean();
         try {
-            // One reader keeps routes warm, so that each change meets kept ones.
+            // One reader keeps the cache warm, so that each change meets cached routes.
             Future<?> reader =
                     threads.submit(
                             () -> {
@@ -56,7 +56,7 @@ class RouterStressTest {
 
     private static void write(UnifiedRouter router, List<TopicName> topics, int writer) {
         SplittableRandom random = new SplittableRandom(writer);
-        StubInterest party = StubInterest.here(InterestKind.SUBSCRIPTION, "writer" + writer);
+        StubInterest interest = StubInterest.here(InterestKind.SUBSCRIPTION, "writer" + writer);
         for (int i = 0; i < CHANGES; i++) {
             TopicName topic = topics.get(random.nextInt(topics.size()));
             String[] segments = topic.value().split("\\.");
@@ -68,16 +68,16 @@ class RouterStressTest {
                                 case 2 -> "t." + segments[1] + ".#";
                                 default -> topic.value();
                             });
-            router.add(pattern, party);
-            assertThat(reaches(router, topic, party)).as("added %s", pattern).isTrue();
-            router.remove(pattern, party);
-            assertThat(reaches(router, topic, party)).as("removed %s", pattern).isFalse();
+            router.add(pattern, interest);
+            assertThat(reaches(router, topic, interest)).as("added %s", pattern).isTrue();
+            router.remove(pattern, interest);
+            assertThat(reaches(router, topic, interest)).as("removed %s", pattern).isFalse();
         }
     }
 
-    private static boolean reaches(UnifiedRouter router, TopicName topic, StubInterest party) {
+    private static boolean reaches(UnifiedRouter router, TopicName topic, StubInterest interest) {
         for (Target target : router.route(topic, MessageKind.PUBSUB).targets()) {
-            if (target.interest() == party) {
+            if (target.interest() == interest) {
                 return true;
             }
         }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * A router that has lived through many changes answers like one that was made for the moment: no
- * route is stale, and the same state always gives the same routes.
+ * A router after many changes answers like a new one: no route is stale, and the same state always
+ * gives the same routes.
  */
 class RoutingPropertyTest {
 
@@ -30,8 +30,8 @@ class RoutingPropertyTest {
         InterestKind.HANDLER
     };
 
-    /** What is filed, as plainly as can be. */
-    private record Entry(TopicPattern pattern, StubInterest party) {}
+    /** A simple model of the registrations. */
+    private record Entry(TopicPattern pattern, StubInterest interest) {}
 
     private static final class World {
         private final long seed;
@@ -76,7 +76,7 @@ class RoutingPropertyTest {
             switch (random.nextInt(8)) {
                 case 0, 1, 2 -> {
                     Entry entry = new Entry(TopicPattern.of(text(true)), any(parties));
-                    if (router.add(entry.pattern, entry.party)) {
+                    if (router.add(entry.pattern, entry.interest)) {
                         entries.add(entry);
                     }
                 }
@@ -85,7 +85,7 @@ class RoutingPropertyTest {
                         Entry entry = any(entries);
                         entries.remove(entry);
                         if (tellsOfRemovals) {
-                            router.remove(entry.pattern, entry.party);
+                            router.remove(entry.pattern, entry.interest);
                         }
                     }
                 }
@@ -123,7 +123,7 @@ class RoutingPropertyTest {
             MessageKind kind = kinds[random.nextInt(kinds.length)];
             UnifiedRouter fresh = new UnifiedRouter(NODE, endless(), time);
             fresh.policies(policies);
-            entries.forEach(entry -> fresh.add(entry.pattern, entry.party));
+            entries.forEach(entry -> fresh.add(entry.pattern, entry.interest));
             String expected = describe(fresh.route(topic, kind));
             String found = describe(router.route(topic, kind));
             String again = describe(router.route(topic, kind));
@@ -182,10 +182,10 @@ class RoutingPropertyTest {
     @Test
     void noRouteIsStale() {
         for (long seed = 1; seed <= 400; seed++) {
-            World world = new World(seed, false);
+            World fixture = new World(seed, false);
             for (int i = 0; i < 60; i++) {
-                world.step(true);
-                world.compare();
+                fixture.step(true);
+                fixture.compare();
             }
         }
     }
@@ -195,10 +195,10 @@ class RoutingPropertyTest {
         assertThatThrownBy(
                         () -> {
                             for (long seed = 1; seed <= 50; seed++) {
-                                World world = new World(seed, true);
+                                World fixture = new World(seed, true);
                                 for (int i = 0; i < 60; i++) {
-                                    world.step(false);
-                                    world.compare();
+                                    fixture.step(false);
+                                    fixture.compare();
                                 }
                             }
                         })

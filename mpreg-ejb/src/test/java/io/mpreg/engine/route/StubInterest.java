@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Someone who is filed in a router, for tests. */
+/** A configurable interest that records its messages. */
 final class StubInterest implements RouteReceiver {
 
     private final InterestKind kind;

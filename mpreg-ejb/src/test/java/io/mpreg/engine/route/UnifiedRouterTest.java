@@ -34,11 +34,11 @@ class UnifiedRouterTest {
         return add(StubInterest.here(kind, id), patterns);
     }
 
-    private StubInterest add(StubInterest party, String... patterns) {
+    private StubInterest add(StubInterest interest, String... patterns) {
         for (String pattern : patterns) {
-            assertThat(router.add(TopicPattern.of(pattern), party)).isTrue();
+            assertThat(router.add(TopicPattern.of(pattern), interest)).isTrue();
         }
-        return party;
+        return interest;
     }
 
     private List<String> reached(TopicName topic, MessageKind kind) {
@@ -67,10 +67,10 @@ class UnifiedRouterTest {
                 UnifiedMessage.NO_DEADLINE);
     }
 
-    // ---- who
+    // ---- receivers
 
     @Test
-    void reachesThePartiesOfTheKindOnceEach() {
+    void reachesEachInterestOfTheKindOnce() {
         add(InterestKind.SUBSCRIPTION, "s", "orders.#", "orders.*.created", "#");
         add(InterestKind.QUEUE_BINDING, "q", "orders.#");
         add(InterestKind.PROVIDER, "p", "orders.eu.created");
@@ -102,7 +102,7 @@ class UnifiedRouterTest {
 
     @Test
     void dispatchHandsOverAndRegistrationsEnd() {
-        StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
+        StubInterest interest = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         List<UnifiedMessage> handled = new ArrayList<>();
         Registration registration =
                 Routes.register(router, "h", TopicPattern.of("orders.#"), handled::add);
@@ -110,7 +110,7 @@ class UnifiedRouterTest {
         router.dispatch(message);
         registration.close();
         router.dispatch(message);
-        assertThat(party.received).hasSize(2);
+        assertThat(interest.received).hasSize(2);
         assertThat(handled).containsExactly(message);
     }
 
@@ -141,7 +141,7 @@ class UnifiedRouterTest {
 
     @Test
     void keepsRoutesUntilSomethingChangesForThem() {
-        StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
+        StubInterest interest = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         assertThat(router.route(ORDER, MessageKind.PUBSUB).cached()).isFalse();
         assertThat(router.route(ORDER, MessageKind.PUBSUB).cached()).isTrue();
 
@@ -154,7 +154,7 @@ class UnifiedRouterTest {
         assertThat(router.route(ORDER, MessageKind.PUBSUB).cached()).isFalse();
         assertThat(reached(ORDER, MessageKind.PUBSUB)).containsExactly("more", "s");
 
-        router.remove(TopicPattern.of("orders.#"), party);
+        router.remove(TopicPattern.of("orders.#"), interest);
         assertThat(reached(ORDER, MessageKind.PUBSUB)).containsExactly("more");
     }
 
@@ -170,12 +170,12 @@ class UnifiedRouterTest {
 
     @Test
     void seesAtOnceThatSomeoneIsDisabledOrNotAnyMore() {
-        StubInterest party = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
+        StubInterest interest = add(InterestKind.SUBSCRIPTION, "s", "orders.#");
         router.route(ORDER, MessageKind.PUBSUB);
-        party.disabled = Optional.of("paused");
+        interest.disabled = Optional.of("paused");
         assertThat(reached(ORDER, MessageKind.PUBSUB)).isEmpty();
         assertThat(router.route(ORDER, MessageKind.PUBSUB).cached()).isTrue();
-        party.disabled = Optional.empty();
+        interest.disabled = Optional.empty();
         assertThat(reached(ORDER, MessageKind.PUBSUB)).containsExactly("s");
     }
 

@@ -15,20 +15,20 @@ import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What was published lately, by topic: bounded in time and number per topic, and in bytes overall.
- * The newest message of a topic outlives its time and goes only when the bytes are needed.
+ * Recent messages by topic, limited in age and number per topic and in bytes overall. The newest
+ * message of a topic is exempt from the age limit and is evicted only to free memory.
  *
- * <p><b>Threads.</b> Changed in turns of the {@link Sequencer} only; read by any thread.
+ * <p><b>Threads.</b> Written under the {@link Sequencer} lock; read by any thread.
  */
 public final class Backlog {
 
-    /** How far the account may be off. */
+    /** Bytes by which the memory account may lag. */
     private static final long BOOKING_STEP = 256 << 10;
 
-    /** A small budget is looked at more often. */
+    /** Minimum number of booking steps in the budget, so that a small budget gets small steps. */
     private static final int MIN_STEPS = 64;
 
-    /** The share that goes at least when memory is short. */
+    /** A memory shortage frees at least the backlog's size divided by this. */
     private static final int FREE_DIVISOR = 16;
 
     final PubSubSettings settings;
@@ -43,7 +43,7 @@ public final class Backlog {
     private final MemoryAccount account;
     private final long bookingStep;
 
-    /** Of the bytes, what is booked on the account; guarded by the turn. */
+    /** Bytes booked on the account; guarded by the sequencer lock. */
     private long booked;
 
     public Backlog(PubSubSettings settings, Clock clock, Sequencer sequencer, MemoryBudget memory) {
@@ -62,17 +62,20 @@ public final class Backlog {
         return settings.backlogMessages() == 0 || settings.backlogBytes() == 0;
     }
 
-    /** Keeps a message; to be called in the turn in which it is dispatched, and before that. */
+    /**
+     * Retains a message. Call it before the dispatch, without releasing the sequencer lock in
+     * between.
+     */
     public void add(UnifiedMessage message, long now) {
-        BacklogEntry kept = new BacklogEntry(message, order.get());
+        BacklogEntry entry = new BacklogEntry(message, order.get());
         order.add(1);
         TopicLog log = logs.get(message.topic());
         if (log == null) {
             log = new TopicLog();
             logs.put(message.topic(), log);
         }
-        log.add(kept);
-        long grown = kept.bytes;
+        log.add(entry);
+        long grown = entry.bytes;
         int more = 1;
         while (log.size() > maxPerTopic) {
             grown -= log.removeOldest();
@@ -94,7 +97,7 @@ public final class Backlog {
         }
     }
 
-    /* What does not fit is not worth to drive out anything else. */
+    /* If the budget is used up, the backlog shrinks instead of displacing other data. */
     private void book() {
         long more = bytes.get() - booked;
         if (more > 0 && !account.reserve(more)) {
@@ -107,9 +110,9 @@ public final class Backlog {
         booked += more;
     }
 
-    /** Gives memory back, as much as there is; in the turn. */
+    /** Frees the wanted bytes, as far as possible. Needs the sequencer lock. */
     public void free(long wanted) {
-        // Some more than wanted, since all of it is looked through each time.
+        // Free more than needed, because each eviction scans the whole backlog.
         evict(bytes.get() - Math.max(wanted, bytes.get() / FREE_DIVISOR));
         long less = booked - bytes.get();
         if (less > 0) {
@@ -118,15 +121,15 @@ public final class Backlog {
         }
     }
 
-    /** The place of the next message in the order of publishing. */
+    /** Returns the sequence number of the next message. */
     long end() {
         return order.get();
     }
 
     /**
-     * Everything that is kept of the topics that the patterns see, in order of publishing.
+     * Returns the retained messages that match the patterns, in publication order.
      *
-     * @param end the place of the first message that is too late
+     * @param end the first sequence number to leave out
      */
     List<BacklogEntry> select(PatternSet patterns, long end) {
         List<BacklogEntry> found = new ArrayList<>();
@@ -144,25 +147,26 @@ public final class Backlog {
                         }
                     });
         }
-        found.removeIf(kept -> kept.order >= end);
-        found.sort(Comparator.comparingLong(kept -> kept.order));
+        found.removeIf(entry -> entry.order >= end);
+        found.sort(Comparator.comparingLong(entry -> entry.order));
         return found;
     }
 
-    /** The newest message of each topic that the patterns see, the newest first. */
+    /** Returns the newest message of each matching topic, newest first. */
     public List<UnifiedMessage> latest(PatternSet patterns, int limit) {
         var only = patterns.literalTopic();
         if (only.isPresent()) {
             TopicLog log = logs.get(only.get());
-            BacklogEntry kept = log == null ? null : log.newest();
-            return kept == null ? new ArrayList<>() : new ArrayList<>(List.of(kept.message));
+            BacklogEntry entry = log == null ? null : log.newest();
+            return entry == null ? new ArrayList<>() : new ArrayList<>(List.of(entry.message));
         }
-        var newest = new PriorityQueue<BacklogEntry>(Comparator.comparingLong(kept -> kept.order));
+        var newest =
+                new PriorityQueue<BacklogEntry>(Comparator.comparingLong(entry -> entry.order));
         logs.forEach(
                 (topic, log) -> {
-                    BacklogEntry kept = patterns.matches(topic) ? log.newest() : null;
-                    if (kept != null) {
-                        newest.add(kept);
+                    BacklogEntry entry = patterns.matches(topic) ? log.newest() : null;
+                    if (entry != null) {
+                        newest.add(entry);
                         if (newest.size() > limit) {
                             newest.poll();
                         }
@@ -170,12 +174,14 @@ public final class Backlog {
                 });
         List<UnifiedMessage> result = new ArrayList<>(newest.size());
         newest.stream()
-                .sorted(Comparator.comparingLong((BacklogEntry kept) -> kept.order).reversed())
-                .forEach(kept -> result.add(kept.message));
+                .sorted(Comparator.comparingLong((BacklogEntry entry) -> entry.order).reversed())
+                .forEach(entry -> result.add(entry.message));
         return result;
     }
 
-    /** Lets go of what is too old, topic by topic, so that publishers wait for one at the most. */
+    /**
+     * Removes old messages, locking for one topic at a time so that publishers wait only briefly.
+     */
     public void sweep() {
         long expired = clock.millis() - millis;
         for (TopicLog log : logs.values()) {
@@ -208,11 +214,11 @@ public final class Backlog {
         }
     }
 
-    /* Lets go of the oldest messages, even if they are the newest of their topics. */
+    /* Evicts the oldest messages, even if they are the newest of their topics. */
     private void evict(long target) {
         List<BacklogEntry> all = new ArrayList<>();
         logs.values().forEach(log -> log.copyTo(all));
-        all.sort(Comparator.comparingLong(kept -> kept.order));
+        all.sort(Comparator.comparingLong(entry -> entry.order));
         for (int i = 0; i < all.size() && bytes.get() > target; i++) {
             TopicName topic = all.get(i).message.topic();
             TopicLog log = logs.get(topic);

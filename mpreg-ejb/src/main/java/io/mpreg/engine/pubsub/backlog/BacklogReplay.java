@@ -7,11 +7,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a new subscription wants of the past, and where the past ends for it: the subscription is
- * filed between two messages, so that everything before comes from the backlog and everything after
- * comes live, whatever publishers do meanwhile.
+ * Selects the backlog messages for a new subscription. The subscription is registered between two
+ * publications, so all earlier messages come from the backlog and all later ones come live.
  *
- * <p><b>Threads.</b> Belongs to the thread that subscribes.
+ * <p><b>Threads.</b> Confined to the subscribing thread.
  */
 public final class BacklogReplay {
 
@@ -27,28 +26,28 @@ public final class BacklogReplay {
         this.terms = terms;
     }
 
-    /** Files the subscription; the past ends here. */
-    public void register(Runnable filing) {
+    /** Runs the registration between two publications, and marks the end of the replay. */
+    public void register(Runnable registration) {
         backlog.sequencer.exclusively(
                 () -> {
-                    filing.run();
+                    registration.run();
                     end = backlog.end();
                 });
     }
 
-    /** Whether the subscription asks for the past. */
+    /** Returns whether the subscription asks for a replay. */
     public boolean isWanted() {
         return spec.since().isPresent() || !spec.backlog().isZero();
     }
 
-    /** The messages that are to be replayed, in their order. */
+    /** Returns the messages to replay, in order. */
     public List<BacklogEntry> messages() {
         if (!isWanted()) {
             return List.of();
         }
         long now = backlog.clock.millis();
         List<BacklogEntry> all = backlog.select(terms.patterns(), end);
-        all.removeIf(kept -> kept.message.deadline() <= now);
+        all.removeIf(entry -> entry.message.deadline() <= now);
         return spec.since().isPresent() ? after(spec.since().get(), all) : recent(all);
     }
 
@@ -58,13 +57,13 @@ public final class BacklogReplay {
                 return all.subList(i + 1, all.size());
             }
         }
-        return all.stream().filter(kept -> kept.message.id().compareTo(since) > 0).toList();
+        return all.stream().filter(entry -> entry.message.id().compareTo(since) > 0).toList();
     }
 
     private List<BacklogEntry> recent(List<BacklogEntry> all) {
         Duration longest = backlog.settings.backlogTime();
         Duration back = spec.backlog().compareTo(longest) > 0 ? longest : spec.backlog();
         long from = backlog.clock.millis() - back.toMillis();
-        return all.stream().filter(kept -> kept.message.timestamp() >= from).toList();
+        return all.stream().filter(entry -> entry.message.timestamp() >= from).toList();
     }
 }

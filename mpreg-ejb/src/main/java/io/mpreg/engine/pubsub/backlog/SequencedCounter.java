@@ -4,10 +4,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * A number that is changed in turns of the {@link Sequencer} only, and so without an atomic
- * instruction.
+ * A counter that needs no atomic instruction, because it has one writer at a time.
  *
- * <p><b>Threads.</b> Changed under the turn; read by any thread.
+ * <p><b>Threads.</b> Written under the {@link Sequencer} lock; read by any thread.
  */
 public final class SequencedCounter {
 

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Gives the messages of a node one order: a message is kept in the backlog and put into all
- * mailboxes before the next one is. So every subscriber sees messages in the order of the backlog,
- * whoever published them, and "after that message" means the same for all of them.
+ * The lock that gives a node's publications one order: a message enters the backlog and all buffers
+ * before the next one does. Every subscriber therefore sees the backlog's order, and "after that
+ * message" means the same for all of them.
  *
- * <p>What is foreign or slow, such as asking an executor for a thread, is put off until the message
- * is in all mailboxes.
+ * <p>Slow work and foreign code, such as calls to an executor, are deferred until the lock is
+ * released.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -18,15 +18,15 @@ public final class Sequencer {
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** What is put off; guarded by the turn. */
+    /** Guarded by the lock. */
     private List<Runnable> deferred = new ArrayList<>();
 
-    /** Waits for the calling thread's turn; {@link #unlock} must follow. */
+    /** Acquires the reentrant lock; {@link #unlock} must follow. */
     public void lock() {
         lock.lock();
     }
 
-    /** Ends the turn of the calling thread, and does what was put off. */
+    /** Releases the lock. The outermost release then runs the deferred actions. */
     public void unlock() {
         List<Runnable> mine = release();
         for (int i = 0; i < mine.size(); i++) {
@@ -34,7 +34,7 @@ public final class Sequencer {
         }
     }
 
-    /** Does something while no message is on its way to mailboxes. */
+    /** Runs an action under the lock. */
     public void exclusively(Runnable action) {
         lock();
         try {
@@ -44,7 +44,7 @@ public final class Sequencer {
         }
     }
 
-    /* What was put off stays for the outermost turn of this thread. */
+    /* A nested release leaves the deferred actions for the outermost one. */
     private List<Runnable> release() {
         List<Runnable> mine = List.of();
         if (!deferred.isEmpty() && lock.getHoldCount() == 1) {
@@ -55,17 +55,17 @@ public final class Sequencer {
         return mine;
     }
 
-    /** Whether the calling thread has its turn. */
+    /** Returns whether the calling thread holds the lock. */
     public boolean isHeld() {
         return lock.isHeldByCurrentThread();
     }
 
-    /** Whether the turn of the calling thread is not within another turn of it. */
+    /** Returns whether the calling thread holds the lock exactly once. */
     public boolean isOutermost() {
         return lock.getHoldCount() == 1;
     }
 
-    /** Does something at once, or after the turn that the calling thread has. */
+    /** Runs an action when the calling thread releases the lock, or now if it does not hold it. */
     public void defer(Runnable action) {
         if (lock.isHeldByCurrentThread()) {
             deferred.add(action);

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last messages of one topic, in a ring that grows.
+ * The recent messages of one topic, in a growing ring.
  *
- * <p><b>Threads.</b> Changed in turns of the {@link Sequencer} only. Read by any thread: a reader
- * sees every message that was here before it began and has not left since, and perhaps later ones.
+ * <p><b>Threads.</b> Written under the {@link Sequencer} lock. Any thread may read: a reader sees
+ * every message that was present when it began and was not removed since, and perhaps later ones.
  */
 final class TopicLog {
 
@@ -30,33 +30,33 @@ final class TopicLog {
     }
 
     /*
-     * Messages are numbered as they come: those from first to next are here. The length of the ring
-     * is a power of two, so that the last bits of a number are its place, whichever ring a reader
-     * sees. A reader looks at next first. It was written after first and the ring, so what the
-     * reader finds there covers no place twice.
+     * Messages are numbered consecutively, and the ring holds those from "first" up to "next".
+     * Its length is a power of two, so the low bits of a number are its index in whichever ring
+     * a reader sees. A reader loads "next" before the other two fields. It is written after
+     * them, so the reader's range covers no index twice.
      */
     private volatile @Nullable BacklogEntry[] ring = new BacklogEntry[INITIAL_CAPACITY];
     private long first;
     private long next;
 
-    /** Up to which time messages that are too old have gone; of the turn. */
+    /** The cutoff time of the last expiry; guarded by the sequencer lock. */
     private long swept = Long.MIN_VALUE;
 
-    void add(BacklogEntry kept) {
+    void add(BacklogEntry entry) {
         @Nullable BacklogEntry[] all = ring;
         if (next - first == all.length) {
             all = grow(all);
         }
-        all[(int) next & all.length - 1] = kept;
+        all[(int) next & all.length - 1] = entry;
         NEXT.setRelease(this, next + 1);
     }
 
-    /** How many messages are here; asked in a turn. */
+    /** Returns the number of messages. Needs the sequencer lock. */
     int size() {
         return (int) (next - first);
     }
 
-    /** Whether it is worth while to look for messages that are older than that; asked in a turn. */
+    /** Returns whether the cutoff has advanced since the last call. Needs the sequencer lock. */
     boolean isDue(long expired) {
         if (expired <= swept) {
             return false;
@@ -65,7 +65,7 @@ final class TopicLog {
         return true;
     }
 
-    /** Whether the oldest message is not the newest one as well, and was made before that time. */
+    /** Returns whether the oldest message is older than the cutoff and is not the only one. */
     boolean isStale(long expired) {
         long end = (long) NEXT.getAcquire(this);
         long from = (long) FIRST.getAcquire(this);
@@ -76,11 +76,7 @@ final class TopicLog {
         return oldest != null && oldest.message.timestamp() < expired;
     }
 
-    /**
-     * Lets go of the oldest message.
-     *
-     * @return how many bytes it had
-     */
+    /** Removes the oldest message and returns its size in bytes. */
     long removeOldest() {
         @Nullable BacklogEntry[] all = ring;
         BacklogEntry gone = at(all, first);
@@ -90,8 +86,8 @@ final class TopicLog {
     }
 
     /*
-     * From the newest to the oldest: messages leave from the other side, and a reader that began
-     * there could be overtaken, and see those before and behind a gap.
+     * Copies from newest to oldest. Removal could overtake a reader that started at the oldest
+     * message, and leave a gap in its copy.
      */
     void copyTo(List<BacklogEntry> sink) {
         long end = (long) NEXT.getAcquire(this);
@@ -100,12 +96,12 @@ final class TopicLog {
         int before = sink.size();
         long later = Long.MAX_VALUE;
         for (long number = end - 1; number >= from; number--) {
-            BacklogEntry kept = at(all, number);
-            if (kept == null || kept.order > later) {
+            BacklogEntry entry = at(all, number);
+            if (entry == null || entry.order > later) {
                 break;
             }
-            later = kept.order;
-            sink.add(kept);
+            later = entry.order;
+            sink.add(entry);
         }
         Collections.reverse(sink.subList(before, sink.size()));
     }

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The messages that wait for subscribers, booked on the memory budget of the node: each counts
- * once, however many subscribers it waits for. The account follows in lots, as messages are
- * published, and once a second while something waits.
+ * Books pending messages on the node's memory budget. A message counts once, however many buffers
+ * hold it. The account is updated in steps as messages are published, and once a second while any
+ * are booked.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -20,7 +20,7 @@ public final class BufferMemory {
 
     private static final long BOOKING_STEP = 256 << 10;
 
-    /** A small budget is looked at more often. */
+    /** Minimum number of booking steps in the budget, so that a small budget gets small steps. */
     private static final int MIN_STEPS = 64;
 
     private static final Duration SETTLE_INTERVAL = Duration.ofSeconds(1);
@@ -31,7 +31,7 @@ public final class BufferMemory {
     private final long bookingStep;
     private final LongAdder held = new LongAdder();
 
-    /** Bytes that were published since the last look; of the turn. */
+    /** Bytes published since the last update; guarded by the sequencer lock. */
     private long published;
 
     // Guarded by this.
@@ -45,26 +45,29 @@ public final class BufferMemory {
         this.bookingStep = Math.max(1, Math.min(BOOKING_STEP, memory.limit() / MIN_STEPS));
     }
 
-    /** Counts a message that waits in one more place. */
+    /** Counts a message that entered a buffer. */
     void hold(UnifiedMessage message, int weight) {
         if (message.hold()) {
             held.add(weight);
         }
     }
 
-    /** Counts a message that does not wait in some place any more. */
+    /** Counts a message that left a buffer. */
     void release(UnifiedMessage message, int weight) {
         if (message.release()) {
             held.add(-weight);
         }
     }
 
-    /** The bytes of the messages that wait. */
+    /** Returns the size of the pending messages. */
     public long bytes() {
         return Math.max(0, held.sum());
     }
 
-    /** Whether so much was published that the account is to be brought up to date; in the turn. */
+    /**
+     * Counts a publication and returns whether the account needs an update. Needs the sequencer
+     * lock.
+     */
     public boolean isDue(UnifiedMessage message) {
         published += message.payload().weight();
         if (published < bookingStep) {
@@ -91,7 +94,7 @@ public final class BufferMemory {
         return 0;
     }
 
-    /** Brings the account up to date with what must stay, whether or not it fits. */
+    /** Brings the account up to date, even if that exceeds the budget. */
     public synchronized void settleAnyway() {
         long more = bytes() - booked;
         if (more > 0) {
@@ -119,12 +122,12 @@ public final class BufferMemory {
         }
     }
 
-    /** The bytes that may be used by all systems. */
+    /** Returns the budget of the whole node. */
     public long limit() {
         return memory.limit();
     }
 
-    /** Whether there is room for a message that must not be dropped. */
+    /** Returns whether there is room for a message that must not be dropped. */
     public boolean admits(UnifiedMessage message) {
         int weight = MessageWeight.of(message);
         boolean fits = account.reserve(weight);

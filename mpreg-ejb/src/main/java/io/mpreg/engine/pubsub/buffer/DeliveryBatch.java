@@ -12,19 +12,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages on their way to a listener, from its mailbox or, while nothing waits there, straight
- * from their publisher.
+ * Messages in flight to a listener, taken from its buffer or directly from their publisher.
  *
- * <p><b>Threads.</b> Belongs to the thread that delivers.
+ * <p><b>Threads.</b> Confined to the delivering thread.
  */
 public final class DeliveryBatch implements MessageBatch {
 
-    /** How many messages leave the mailbox at once. */
     private static final int MAX_MESSAGES = 256;
 
     private static final int INITIAL_CAPACITY = 16;
 
-    /** How many bytes of payloads leave the mailbox at once, but for a single message. */
+    /** Payload bytes after which a batch ends; a single message may exceed them. */
     private static final long MAX_BYTES = 1 << 20;
 
     private static final UnifiedMessage[] NONE = new UnifiedMessage[0];
@@ -37,23 +35,23 @@ public final class DeliveryBatch implements MessageBatch {
     private boolean stored;
     private int delivered;
 
-    /** Takes what waits, up to a number: first what is replayed. */
-    void fill(MessageRing replay, SubscriberBuffer mailbox, long wanted) {
-        int waiting = replay.size() + mailbox.size();
+    /** Takes up to {@code wanted} pending messages, replayed ones first. */
+    void fill(MessageRing replay, SubscriberBuffer buffer, long wanted) {
+        int waiting = replay.size() + buffer.size();
         int room = (int) Math.min(wanted, Math.min(waiting, MAX_MESSAGES));
         if (room > messages.length) {
             messages =
                     new UnifiedMessage[room <= INITIAL_CAPACITY ? INITIAL_CAPACITY : MAX_MESSAGES];
         }
         begin();
-        // What is in a batch is not booked any more.
-        long most = replay.bytes() + mailbox.bytes() > MAX_BYTES ? MAX_BYTES : Long.MAX_VALUE;
-        while (count < room && replay.size() > 0 && most > 0) {
-            most -= put(replay.poll());
+        // Limit the bytes, because a batch is not booked on the memory budget.
+        long max = replay.bytes() + buffer.bytes() > MAX_BYTES ? MAX_BYTES : Long.MAX_VALUE;
+        while (count < room && replay.size() > 0 && max > 0) {
+            max -= put(replay.poll());
         }
         replayed = count;
-        while (count < room && mailbox.size() > 0 && replay.size() == 0 && most > 0) {
-            most -= put(mailbox.poll());
+        while (count < room && buffer.size() > 0 && replay.size() == 0 && max > 0) {
+            max -= put(buffer.poll());
         }
     }
 
@@ -67,20 +65,20 @@ public final class DeliveryBatch implements MessageBatch {
         return message.payload().weight();
     }
 
-    /** Whether a message that came from the mailbox is worthless some day. */
+    /** Returns whether any message from the buffer has a deadline. */
     public boolean hasDeadlines() {
         return timed;
     }
 
-    /** Whether only the store has some payload. */
+    /** Returns whether any payload is only in the store. */
     public boolean hasSpilled() {
         return stored;
     }
 
     /**
-     * Puts another message in the place of each.
+     * Replaces each message.
      *
-     * @param by returns null for one that goes
+     * @param by returns the replacement, or null to remove the message
      */
     public void replaceAll(Function<UnifiedMessage, @Nullable UnifiedMessage> by) {
         int left = 0;
@@ -97,7 +95,7 @@ public final class DeliveryBatch implements MessageBatch {
         replayed = leftReplayed;
     }
 
-    /** Begins with no message. */
+    /** Resets the batch to empty. */
     void begin() {
         count = 0;
         timed = false;
@@ -106,7 +104,7 @@ public final class DeliveryBatch implements MessageBatch {
         delivered = 0;
     }
 
-    /** Takes a message that was just published; false if it has no room. */
+    /** Adds a message that was just published; returns false if the batch is full. */
     public boolean add(UnifiedMessage message) {
         if (count == messages.length) {
             if (count == MAX_MESSAGES) {
@@ -134,7 +132,7 @@ public final class DeliveryBatch implements MessageBatch {
         return Objects.requireNonNull((seen == null ? messages : seen)[index]);
     }
 
-    /** Shows the messages as someone is to see them, until {@link #unredact}. */
+    /** Shows the messages through a view until {@link #unredact} is called. */
     public void redact(UnaryOperator<UnifiedMessage> view) {
         @Nullable UnifiedMessage[] seen = new UnifiedMessage[count];
         for (int i = 0; i < count; i++) {
@@ -143,7 +141,7 @@ public final class DeliveryBatch implements MessageBatch {
         redacted = seen;
     }
 
-    /** Shows the messages as they are. */
+    /** Shows the original messages again. */
     public void unredact() {
         redacted = null;
     }
@@ -153,17 +151,16 @@ public final class DeliveryBatch implements MessageBatch {
         return index < replayed;
     }
 
-    /** Notes how many of them were delivered. */
+    /** Sets the number of delivered messages. */
     public void delivered(int number) {
         delivered = number;
     }
 
-    /** How many of them were delivered. */
+    /** Returns the number of delivered messages. */
     public int delivered() {
         return delivered;
     }
 
-    /** What was not delivered. */
     public List<UnifiedMessage> undelivered() {
         List<UnifiedMessage> left = new ArrayList<>(count - delivered);
         for (int i = delivered; i < count; i++) {

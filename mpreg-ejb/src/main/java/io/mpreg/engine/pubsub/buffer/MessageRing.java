@@ -9,22 +9,21 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages in order, in a ring that grows. Where more than a few wait, they are counted among the
- * {@link BufferMemory} of the node.
+ * A growing ring of messages. All but the first few are booked in {@link BufferMemory}.
  *
- * <p><b>Threads.</b> Guarded by its owner's lock.
+ * <p><b>Threads.</b> Guarded by the subscriber's lock.
  */
 final class MessageRing {
 
     private static final @Nullable UnifiedMessage[] EMPTY = new UnifiedMessage[0];
     private static final int INITIAL_CAPACITY = 8;
 
-    /** What is not worth counting: most subscribers have no more than this at any time. */
+    /** Messages that are not worth booking: most subscribers never have more. */
     private static final int UNCOUNTED_MESSAGES = 16;
 
     private static final int UNCOUNTED_BYTES = 4 << 10;
 
-    private final BufferMemory holdings;
+    private final BufferMemory bufferMemory;
 
     // The size is a power of two, so that an index wraps by masking.
     private @Nullable UnifiedMessage[] ring = EMPTY;
@@ -32,11 +31,11 @@ final class MessageRing {
     private int size;
     private long bytes;
 
-    /** How many are counted among the holdings: the newest ones. */
+    /** Number of booked messages; these are always the newest. */
     private int counted;
 
-    MessageRing(BufferMemory holdings) {
-        this.holdings = holdings;
+    MessageRing(BufferMemory bufferMemory) {
+        this.bufferMemory = bufferMemory;
     }
 
     void addLast(UnifiedMessage message) {
@@ -45,7 +44,7 @@ final class MessageRing {
         int weight = added(message);
         if (counted > 0 || isWorthCounting()) {
             counted++;
-            holdings.hold(message, weight);
+            bufferMemory.hold(message, weight);
         }
     }
 
@@ -57,7 +56,7 @@ final class MessageRing {
         int weight = added(message);
         if (all && isWorthCounting()) {
             counted++;
-            holdings.hold(message, weight);
+            bufferMemory.hold(message, weight);
         }
     }
 
@@ -72,7 +71,7 @@ final class MessageRing {
         return size > UNCOUNTED_MESSAGES || bytes > UNCOUNTED_BYTES;
     }
 
-    /** The oldest message, which leaves; null if there is none. */
+    /** Removes and returns the oldest message; null if there is none. */
     @Nullable UnifiedMessage poll() {
         if (size == 0) {
             return null;
@@ -84,7 +83,7 @@ final class MessageRing {
         return message;
     }
 
-    /** The newest message, which leaves; null if there is none. */
+    /** Removes and returns the newest message; null if there is none. */
     @Nullable UnifiedMessage pollLast() {
         if (size == 0) {
             return null;
@@ -121,12 +120,12 @@ final class MessageRing {
             bytes -= weight;
             if (wasCounted) {
                 counted--;
-                holdings.release(message, weight);
+                bufferMemory.release(message, weight);
             }
         }
     }
 
-    /** The oldest message, which stays; null if there is none. */
+    /** Returns the oldest message; null if there is none. */
     @Nullable UnifiedMessage peek() {
         return size == 0 ? null : ring[head];
     }
@@ -135,12 +134,12 @@ final class MessageRing {
         return size;
     }
 
-    /** About how much memory the messages take. */
+    /** Returns the approximate heap size of the messages. */
     long bytes() {
         return bytes;
     }
 
-    /** A copy of what is here, in order. */
+    /** Returns a copy of the contents, in order. */
     List<UnifiedMessage> messages() {
         List<UnifiedMessage> all = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
@@ -152,7 +151,7 @@ final class MessageRing {
         return all;
     }
 
-    /** Takes everything out, in order. */
+    /** Removes and returns all messages, in order. */
     List<UnifiedMessage> drain() {
         List<UnifiedMessage> all = new ArrayList<>(size);
         UnifiedMessage message;
@@ -162,7 +161,6 @@ final class MessageRing {
         return all;
     }
 
-    /** Puts another message in the place of each. */
     void replaceAll(UnaryOperator<UnifiedMessage> by) {
         for (int left = size; left > 0; left--) {
             UnifiedMessage message = poll();

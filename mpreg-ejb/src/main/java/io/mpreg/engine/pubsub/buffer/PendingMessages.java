@@ -24,36 +24,39 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for one subscriber: first what is replayed, then what came live.
+ * The messages that wait for one subscriber: replayed ones first, then live ones. {@link
+ * SlowConsumerRule} decides which are dropped when there is no room.
  *
- * <p><b>Threads.</b> Guarded by the lock of its subscriber.
+ * <p><b>Threads.</b> Guarded by the subscriber's lock.
  */
 public final class PendingMessages {
 
-    /** About the order of publishing: messages of one millisecond may have ids of their own. */
+    /**
+     * Approximate publication order: within a millisecond, client-chosen ids may sort differently.
+     */
     private static final Comparator<UnifiedMessage> ORDER =
             Comparator.comparingLong(UnifiedMessage::timestamp).thenComparing(UnifiedMessage::id);
 
-    /** When a publication may come again that had no room under a durable name. */
+    /** The retry delay that is advised when a durable name is full. */
     private static final long RETRY_AFTER_MS = 1_000;
 
     private final PubSubSettings settings;
-    private final BufferMemory holdings;
+    private final BufferMemory bufferMemory;
     private @Nullable PersistentMessages persistence;
     private @Nullable String coalesceBy;
 
-    // There while there is something in it, and a while longer.
+    // Both are created lazily, and discarded by trim() when empty.
     private @Nullable MessageRing replay;
     private @Nullable SubscriberBuffer buffer;
 
     public PendingMessages(
             PubSubSettings settings,
-            BufferMemory holdings,
+            BufferMemory bufferMemory,
             SubscriptionTerms terms,
-            @Nullable PersistentMessages custody) {
+            @Nullable PersistentMessages persistence) {
         this.settings = settings;
-        this.holdings = holdings;
-        this.persistence = custody;
+        this.bufferMemory = bufferMemory;
+        this.persistence = persistence;
         this.coalesceBy = terms.coalesceBy();
     }
 
@@ -69,7 +72,7 @@ public final class PendingMessages {
         return coalesceBy != null;
     }
 
-    /** How many messages come before the live ones. */
+    /** Returns the number of messages that precede the live ones. */
     public int replayed() {
         return replay == null ? 0 : replay.size();
     }
@@ -80,53 +83,53 @@ public final class PendingMessages {
 
     MessageRing replay() {
         if (replay == null) {
-            replay = new MessageRing(holdings);
+            replay = new MessageRing(bufferMemory);
         }
         return replay;
     }
 
     SubscriberBuffer buffer() {
         if (buffer == null) {
-            buffer = SubscriberBuffer.of(coalesceBy, holdings);
+            buffer = SubscriberBuffer.of(coalesceBy, bufferMemory);
         }
         return buffer;
     }
 
-    /** Whether so much was taken out that publishers that wait for room should go on. */
+    /** Returns whether there is enough room to wake blocked publishers. */
     public boolean isHalfEmpty() {
         return live() <= settings.buffer() / 2;
     }
 
     /**
-     * Whether a message may come in.
+     * Returns whether a message fits.
      *
-     * @param away whether nobody listens
+     * @param away whether the limits of a durable name without a listener apply
      */
     public boolean hasRoom(UnifiedMessage message, boolean away) {
         if (away) {
             int all = size();
             return all == 0
-                    || all < settings.durableMessages() && wholeBytes() < settings.durableBytes();
+                    || (all < settings.durableMessages() && wholeBytes() < settings.durableBytes());
         }
         if (buffer == null) {
             return true;
         }
         int size = buffer.size();
-        return size < settings.buffer() && (size == 0 || buffer.bytes() < settings.bufferBytes())
+        return (size < settings.buffer() && (size == 0 || buffer.bytes() < settings.bufferBytes()))
                 || buffer.replaces(message);
     }
 
-    /** About how much memory the messages take. */
+    /** Returns the approximate heap size of the messages. */
     public long bytes() {
         return (replay == null ? 0 : replay.bytes()) + (buffer == null ? 0 : buffer.bytes());
     }
 
-    /** About how much they take with what only their store has. */
+    /** Includes spilled payloads. */
     private long wholeBytes() {
         return bytes() + (persistence == null ? 0 : persistence.spilledBytes());
     }
 
-    /** Adds a message; returns the one whose place it took, if it took one. */
+    /** Adds a message; returns the message that it replaced, or null. */
     public @Nullable UnifiedMessage add(UnifiedMessage message) {
         keep(message);
         return enqueue(message);
@@ -141,8 +144,8 @@ public final class PendingMessages {
     }
 
     /**
-     * Puts what was published before, as far as it is wanted, before what came live. What waits
-     * there already is older, or the same.
+     * Puts matching backlog messages ahead of the live ones. Messages already in the replay are
+     * either older or the same.
      */
     public void join(List<BacklogEntry> past, SubscriptionTerms terms) {
         if (past.isEmpty()) {
@@ -184,9 +187,9 @@ public final class PendingMessages {
     }
 
     /**
-     * Takes over what waited for another subscription, as far as it is wanted and not here.
+     * Takes over another subscription's pending messages, if they match and are not here yet.
      *
-     * @param past whether all that waits counts as replayed
+     * @param past whether all pending messages count as replayed
      */
     public void inherit(List<UnifiedMessage> left, SubscriptionTerms terms, boolean past) {
         if (left.isEmpty()) {
@@ -208,7 +211,7 @@ public final class PendingMessages {
         here.forEach(replay()::addLast);
     }
 
-    /** Puts what was kept before the node stopped before what came live. */
+    /** Puts messages recovered from the store ahead of the live ones. */
     public void restore(List<UnifiedMessage> kept) {
         kept.forEach(replay()::addLast);
     }
@@ -217,12 +220,14 @@ public final class PendingMessages {
         return persistence != null;
     }
 
-    /** Who keeps the messages beyond the process; null if nobody does. */
+    /** Returns the storage of a persistent name, or else null. */
     public @Nullable PersistentMessages persistence() {
         return persistence;
     }
 
-    /** Whether a message must not be dropped, because its publisher was told that it is kept. */
+    /**
+     * Returns whether a message must not be dropped, because its receipt says that it is stored.
+     */
     public boolean isGuaranteed(UnifiedMessage message) {
         return persistence != null && message.guarantee() != Guarantee.FIRE_AND_FORGET;
     }
@@ -247,7 +252,7 @@ public final class PendingMessages {
                 RETRY_AFTER_MS);
     }
 
-    /** Has what waits kept by somebody else. */
+    /** Moves the pending messages to other storage, or to memory only if that is null. */
     public void persistIn(@Nullable PersistentMessages other) {
         if (persistence != null && persistence.spilledBytes() > 0) {
             replay().replaceAll(this::withPayload);
@@ -261,9 +266,9 @@ public final class PendingMessages {
     }
 
     /**
-     * Goes on under other terms, with what these want.
+     * Switches to other terms, and removes the messages that they do not cover.
      *
-     * @param past whether all that waits counts as replayed
+     * @param past whether all pending messages count as replayed
      */
     public void applyTerms(SubscriptionTerms terms, boolean past) {
         List<UnifiedMessage> replayed = takeReplayed();
@@ -284,7 +289,7 @@ public final class PendingMessages {
         }
     }
 
-    /** Takes everything out. */
+    /** Removes and returns all messages. */
     public List<UnifiedMessage> drain() {
         List<UnifiedMessage> waiting = replay().drain();
         waiting.addAll(buffer().drain());
@@ -293,30 +298,30 @@ public final class PendingMessages {
         return waiting;
     }
 
-    public void fill(DeliveryBatch batch, long most) {
-        batch.fill(replay(), buffer(), most);
+    public void fill(DeliveryBatch batch, long max) {
+        batch.fill(replay(), buffer(), max);
     }
 
     /**
-     * Drops what waited so long that it is worthless.
+     * Drops the expired messages of a batch.
      *
-     * @return what {@link PendingDrops#add} says of it
+     * @return whether a drop report is due
      */
-    public boolean expire(DeliveryBatch batch, long now, PendingDrops losses) {
-        boolean[] ask = {false};
+    public boolean expire(DeliveryBatch batch, long now, PendingDrops drops) {
+        boolean[] report = {false};
         batch.replaceAll(
                 message -> {
                     if (message.deadline() > now) {
                         return message;
                     }
                     release(message);
-                    ask[0] |= losses.add(message, DropReason.EXPIRED);
+                    report[0] |= drops.add(message, DropReason.EXPIRED);
                     return null;
                 });
-        return ask[0];
+        return report[0];
     }
 
-    /** Notes that what a batch delivered is done with. */
+    /** Releases the delivered messages of a batch from the store. */
     public void delivered(DeliveryBatch batch) {
         for (int i = 0; persistence != null && i < batch.delivered(); i++) {
             persistence.release(batch.get(i));
@@ -342,7 +347,7 @@ public final class PendingMessages {
         }
     }
 
-    /** Gives back memory that is not needed at present. */
+    /** Discards empty buffers to save memory. */
     public void trim() {
         if (live() == 0) {
             buffer = null;

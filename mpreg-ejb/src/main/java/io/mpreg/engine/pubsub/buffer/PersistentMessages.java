@@ -5,55 +5,55 @@ import io.mpreg.engine.route.UnifiedMessage;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps the messages of one durable name beyond the process, until they are delivered or dropped.
+ * Stores the messages of one persistent durable name until they are delivered or dropped.
  *
- * <p><b>Threads.</b> Guarded by the lock of the subscriber; {@link #release} also outside of it.
+ * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public interface PersistentMessages {
 
-    /** The durable name, as its user calls it. */
+    /** Returns the durable name without its owner prefix. */
     String name();
 
     /** Returns whether an EXACTLY_ONCE message repeats one that was recovered at the start. */
     boolean repeatsRecovered(UnifiedMessage message);
 
-    /** Takes a message in; does not wait. */
+    /** Stores a message without waiting. */
     void keep(UnifiedMessage message);
 
     /**
-     * Brings a message to the store that is promised to be kept; may wait for room there. The name
-     * has it only when it has {@linkplain #adopt taken} it.
+     * Starts to write a guaranteed message; may wait for room in the store. The name owns the
+     * message only after {@link #adopt}.
      *
-     * @throws io.mpreg.api.MpregException if the store does not take it
+     * @throws io.mpreg.api.MpregException if the store refuses it
      */
     Write save(UnifiedMessage message);
 
-    /** Takes over a message that the store has, or gets. */
+    /** Takes ownership of a message that is stored or being written. */
     void adopt(UnifiedMessage message, DurableStore.Ticket ticket);
 
-    /** Whether the store has a message. */
+    /** Returns whether the store has a message. */
     boolean has(UnifiedMessage message);
 
-    /** The message as it waits while only the store has its payload. */
+    /** Returns the message without its payload, if that is worth reading back from the store. */
     UnifiedMessage spill(UnifiedMessage message);
 
     /**
-     * The message with its payload; reads the store.
+     * Reads the payload of a spilled message from the store.
      *
      * @throws io.mpreg.api.MpregException if it cannot be read
      */
     UnifiedMessage fetch(UnifiedMessage message);
 
-    /** About how many bytes only the store has. */
+    /** Returns the approximate size of the spilled payloads. */
     long spilledBytes();
 
-    /** Lets a message go; nothing happens if it is not here. */
+    /** Removes a message from the store, if it is there. */
     void release(UnifiedMessage message);
 
     /**
-     * A message that is on its way to a store, for a durable name that has not taken it yet.
+     * A message being written for a durable name that has not adopted it yet.
      *
-     * @param saved completes when it is on stable storage
+     * @param saved completes when the message is on stable storage
      */
     record Write(DurableStore.Ticket ticket, CompletableFuture<Void> saved) {}
 }

@@ -12,54 +12,55 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that wait for one subscriber, in order. It grows as far as its owner lets it.
+ * The live messages that wait for one subscriber, in order. The owner enforces the capacity.
  *
- * <p><b>Threads.</b> Guarded by its owner's lock.
+ * <p><b>Threads.</b> Guarded by the subscriber's lock.
  */
 abstract sealed class SubscriberBuffer {
 
-    /** A mailbox that keeps every message, or one for each value of a header. */
-    static SubscriberBuffer of(@Nullable String coalesceBy, BufferMemory holdings) {
-        return coalesceBy == null ? new Plain(holdings) : new Coalescing(coalesceBy, holdings);
+    /** Creates a buffer that keeps every message, or one for each value of a header. */
+    static SubscriberBuffer of(@Nullable String coalesceBy, BufferMemory bufferMemory) {
+        return coalesceBy == null
+                ? new Plain(bufferMemory)
+                : new Coalescing(coalesceBy, bufferMemory);
     }
 
     /**
      * Adds a message.
      *
-     * @return the message whose place it took, if it took one
+     * @return the message that it replaced, or null
      */
     abstract @Nullable UnifiedMessage add(UnifiedMessage message);
 
-    /** Puts a message back that was the oldest; false if it cannot go there. */
+    /** Puts a message back at the front; returns false if this buffer cannot do that. */
     abstract boolean putBack(UnifiedMessage message);
 
-    /** The oldest message, which leaves; null if there is none. */
+    /** Removes and returns the oldest message; null if there is none. */
     abstract @Nullable UnifiedMessage poll();
 
-    /** The newest message, which leaves; null if there is none. */
+    /** Removes and returns the newest message; null if there is none. */
     abstract @Nullable UnifiedMessage pollLast();
 
     /** Removes and returns the oldest message that passes a test; null if there is none. */
     abstract @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test);
 
-    /** The oldest message, which stays; null if there is none. */
+    /** Returns the oldest message; null if there is none. */
     abstract @Nullable UnifiedMessage peek();
 
-    /** Puts another message in the place of each. */
     abstract void replaceAll(UnaryOperator<UnifiedMessage> by);
 
-    /** Whether adding the message takes no room, because it takes another's place. */
+    /** Returns whether the message would replace another one, and so needs no room. */
     abstract boolean replaces(UnifiedMessage message);
 
     abstract int size();
 
-    /** About how much memory the messages take. */
+    /** Returns the approximate heap size of the messages. */
     abstract long bytes();
 
-    /** A copy of what is here, in order. */
+    /** Returns a copy of the contents, in order. */
     abstract List<UnifiedMessage> messages();
 
-    /** Takes everything out, in order. */
+    /** Removes and returns all messages, in order. */
     List<UnifiedMessage> drain() {
         List<UnifiedMessage> all = new ArrayList<>(size());
         UnifiedMessage message;
@@ -73,8 +74,8 @@ abstract sealed class SubscriberBuffer {
 
         private final MessageRing ring;
 
-        Plain(BufferMemory holdings) {
-            ring = new MessageRing(holdings);
+        Plain(BufferMemory bufferMemory) {
+            ring = new MessageRing(bufferMemory);
         }
 
         @Override
@@ -138,13 +139,13 @@ abstract sealed class SubscriberBuffer {
     private static final class Coalescing extends SubscriberBuffer {
 
         private final String header;
-        private final BufferMemory holdings;
+        private final BufferMemory bufferMemory;
         private final Map<Object, UnifiedMessage> messages = new LinkedHashMap<>();
         private long bytes;
 
-        Coalescing(String header, BufferMemory holdings) {
+        Coalescing(String header, BufferMemory bufferMemory) {
             this.header = header;
-            this.holdings = holdings;
+            this.bufferMemory = bufferMemory;
         }
 
         @Override
@@ -153,7 +154,7 @@ abstract sealed class SubscriberBuffer {
             UnifiedMessage before = messages.put(key == null ? new Object() : key, message);
             hold(message);
             if (before != null) {
-                letGo(before);
+                release(before);
             }
             return before;
         }
@@ -161,16 +162,16 @@ abstract sealed class SubscriberBuffer {
         private void hold(UnifiedMessage message) {
             int weight = MessageWeight.of(message);
             bytes += weight;
-            holdings.hold(message, weight);
+            bufferMemory.hold(message, weight);
         }
 
-        private void letGo(UnifiedMessage message) {
+        private void release(UnifiedMessage message) {
             int weight = MessageWeight.of(message);
             bytes -= weight;
-            holdings.release(message, weight);
+            bufferMemory.release(message, weight);
         }
 
-        /* What came since with the same key has its place in the order. */
+        /* A later message with the same key may already hold the position. */
         @Override
         boolean putBack(UnifiedMessage message) {
             return false;
@@ -187,14 +188,14 @@ abstract sealed class SubscriberBuffer {
                 UnifiedMessage message = all.next();
                 if (test.test(message)) {
                     all.remove();
-                    letGo(message);
+                    release(message);
                     return message;
                 }
             }
             return null;
         }
 
-        /* Of those that are replaced by later ones, the oldest is the one to miss. */
+        /* A coalescing buffer always gives up its oldest message. */
         @Override
         @Nullable UnifiedMessage pollLast() {
             return poll();
@@ -205,7 +206,7 @@ abstract sealed class SubscriberBuffer {
             messages.replaceAll(
                     (key, message) -> {
                         UnifiedMessage other = by.apply(message);
-                        letGo(message);
+                        release(message);
                         hold(other);
                         return other;
                     });

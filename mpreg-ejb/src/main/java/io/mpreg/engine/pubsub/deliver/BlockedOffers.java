@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages that publishers still have to bring to subscribers with the policy BLOCK. Everyone
- * else gets a message first; then its publisher waits for those who had no room.
+ * Offers to full subscribers with the policy BLOCK. A publisher first dispatches to all other
+ * receivers, and then waits for these subscribers.
  *
- * <p><b>Threads.</b> Guarded by the turn of the {@link Sequencer}; what is owed is paid after it.
+ * <p><b>Threads.</b> Guarded by the sequencer lock; the offers are completed after its release.
  */
 public final class BlockedOffers {
 
@@ -22,9 +22,9 @@ public final class BlockedOffers {
     }
 
     /**
-     * Says whether the publisher whose turn it is may wait for room.
+     * Sets whether the current publisher may wait for room.
      *
-     * @return what was said before
+     * @return the previous value
      */
     public boolean mayBlock(boolean may) {
         boolean before = mayBlock;
@@ -33,15 +33,15 @@ public final class BlockedOffers {
     }
 
     /**
-     * Takes note that the publisher whose turn it is has to bring a message later.
+     * Records an offer that the current publisher must complete later.
      *
-     * @return false if it may not wait
+     * @return false if the publisher may not wait
      */
     boolean add(Subscriber subscriber, UnifiedMessage message) {
         return sequencer.isHeld() && mayBlock && offers.add(new Offer(subscriber, message));
     }
 
-    /** What the publisher whose turn it is owes; not owed here any more. */
+    /** Removes and returns the offers of the current publisher. */
     public List<Offer> take() {
         if (offers.isEmpty()) {
             return List.of();
@@ -51,10 +51,10 @@ public final class BlockedOffers {
         return taken;
     }
 
-    /** A message that had no room at a subscriber. */
+    /** A message that found a subscriber's buffer full. */
     public record Offer(Subscriber subscriber, UnifiedMessage message) {
 
-        /** Brings it, waiting for room. */
+        /** Offers the message, waiting for room. */
         public void complete() {
             subscriber.offerBlocking(message);
         }

@@ -19,54 +19,55 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the messages of one subscription to its listener, on the listener's executor: one task at
- * a time, which takes what waits in batches and gives way to others now and then. A listener that
- * takes messages on any thread gets what is there on the publisher's.
+ * Delivers the pending messages of one subscription to its listener, within its credit. At most one
+ * run is active. It takes batches on the listener's executor and yields the thread regularly. A
+ * listener that allows it gets the first batch on the publisher's thread.
  *
- * <p><b>Threads.</b> {@link #run} is called once for each time that the subscription says that it
- * is to begin; everything else happens on the listener's executor.
+ * <p><b>Threads.</b> The state is guarded by the subscriber's lock; volatile fields are also read
+ * without it. The subscriber runs {@link #starter} once each time that {@link #schedule} or {@link
+ * #openBypass} returns true.
  */
 final class DeliveryLoop implements CooperativeTask {
 
     /** One message in 64 is measured. */
-    private static final int SAMPLED = 63;
+    private static final int SAMPLE_MASK = 63;
 
     private static final Logger LOG = System.getLogger(DeliveryLoop.class.getName());
 
-    /** How many messages are delivered before the time is looked at. */
-    private static final int TURN = 1024;
+    /** Messages delivered between two readings of the clock. */
+    private static final int ROUND_MESSAGES = 1024;
 
-    /** How long others wait for the thread, if the messages are so quick; and how many turns. */
-    private static final long NANOS = 5_000_000;
+    /** Time after which a step yields the thread, at the end of a round. */
+    private static final long STEP_NANOS = 5_000_000;
 
-    private static final int TURNS = 16;
+    private static final int MAX_ROUNDS = 16;
 
-    /** After how many messages in a turn it is worth while to look out for more. */
-    private static final int BUSY = 64;
+    /** Messages in a step after which it pays to spin for more. */
+    private static final int BUSY_MESSAGES = 64;
 
-    /** How often to look: some tens of microseconds, which is less than a thread takes to wake. */
-    private static final int LOOKS = 1_000;
+    /** Spins while waiting for a message: tens of microseconds, less than waking a thread takes. */
+    private static final int WAIT_SPINS = 1_000;
 
-    /** How long a busy courier lets messages gather: a few microseconds. */
-    private static final int GATHERING = 200;
+    /** Spins that let messages accumulate: a few microseconds. */
+    private static final int GATHER_SPINS = 200;
 
     private static final Duration RETRY = Duration.ofMillis(250);
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Subscriber subscriber;
     private final SubscriberLock lock;
-    private final PendingMessages stock;
+    private final PendingMessages pending;
 
-    /** Where messages go; null while nobody listens. */
-    volatile @Nullable ListenerAdapter outlet;
+    /** The current listener; null while there is none. */
+    volatile @Nullable ListenerAdapter listener;
 
     volatile boolean ended;
-    private volatile boolean lookingOut;
+    private volatile boolean spinning;
 
     // Guarded by the lock.
     private long credit;
 
-    /** Whether another listener is about to come. */
+    /** Whether a replacement listener is about to attach. */
     private boolean changing;
 
     private boolean opening = true;
@@ -74,33 +75,33 @@ final class DeliveryLoop implements CooperativeTask {
     private boolean drained;
     private @Nullable Thread runner;
 
-    /** Made for the first message that goes past the mailbox. */
+    /** Created for the first message that bypasses the buffer. */
     private @Nullable BufferBypass bypass;
 
     /** Starts the loop. Allocated once, because it is deferred for many messages. */
     final Runnable starter = this::start;
 
-    // What goes straight to a listener; of the one whom the subscription told to begin. Made when
-    // it is needed, since many subscriptions are idle.
-    private @Nullable DeliveryBatch prompt;
-    private @Nullable DeliveryRecorder prompted;
+    // For delivery on the thread that starts the loop. Created lazily, because many subscriptions
+    // are idle.
+    private @Nullable DeliveryBatch inlineBatch;
+    private @Nullable DeliveryRecorder inlineRecorder;
 
     DeliveryLoop(
-            ExchangeContext hub,
+            ExchangeContext shared,
             Subscriber subscriber,
             SubscriberLock lock,
-            PendingMessages stock,
+            PendingMessages pending,
             long credit) {
-        this.hub = hub;
+        this.shared = shared;
         this.subscriber = subscriber;
         this.lock = lock;
-        this.stock = stock;
+        this.pending = pending;
         this.credit = credit;
     }
 
-    // ---- under the lock
+    // ---- called with the subscriber's lock
 
-    /** Whether nothing is delivered before {@link #open}. */
+    /** Returns whether delivery still waits for {@link #open}. */
     boolean isOpening() {
         return opening;
     }
@@ -110,62 +111,65 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     /**
-     * Turns to another listener.
+     * Switches to another listener.
      *
-     * @param allowed how many messages that one allows
-     * @param waits whether it gets nothing before {@link #open}
+     * @param allowed the new listener's credit
+     * @param waits whether delivery waits for {@link #open}
      */
-    void turnTo(ListenerAdapter to, long allowed, boolean waits) {
-        outlet = to;
+    void switchTo(ListenerAdapter to, long allowed, boolean waits) {
+        listener = to;
         changing = false;
         credit = allowed;
         opening |= waits;
     }
 
     /**
-     * Leaves the listener.
+     * Detaches the listener.
      *
-     * @param forAnother whether another one is about to come
+     * @param forAnother whether a replacement is about to attach
      */
     void leave(boolean forAnother) {
-        outlet = null;
+        listener = null;
         changing = forAnother;
     }
 
-    /** Whether nobody listens, for some time. */
+    /** Returns whether there is no listener and no replacement is about to attach. */
     boolean isAway() {
-        return outlet == null && !changing;
+        return listener == null && !changing;
     }
 
     void allow(int messages) {
         credit += credit == SubscriptionTerms.UNLIMITED ? 0 : messages;
     }
 
-    /** Whether the calling thread is at work for the listener. */
+    /** Returns whether the calling thread is delivering to the listener. */
     boolean isMine() {
         return runner == Thread.currentThread();
     }
 
     /**
-     * Waits until the listener is quiet, unless it is the one that waits.
+     * Waits until the listener has returned, unless the listener is the caller.
      *
-     * @return false if it was not within the time
+     * @return false on timeout
      */
     boolean awaitQuiet(Duration time) {
         return isMine() || lock.await(time, () -> runner == null);
     }
 
-    /** Takes out what waits, for good: what comes back from the listener is handed on. */
+    /**
+     * Removes all pending messages for good. The undelivered rest of a batch in flight is handed
+     * over later.
+     */
     List<UnifiedMessage> drain() {
         drained = true;
-        return stock.drain();
+        return pending.drain();
     }
 
-    /** Whether a run of deliveries has to begin now. */
-    boolean starts() {
+    /** Claims the next run if one is needed; returns whether the caller must start it. */
+    boolean schedule() {
         if (scheduled) {
-            if (lookingOut) {
-                lookingOut = false;
+            if (spinning) {
+                spinning = false;
             }
             return false;
         }
@@ -174,19 +178,19 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     private boolean isDeliverable() {
-        return !stock.isEmpty() && credit > 0 && !ended && !opening && outlet != null;
+        return !pending.isEmpty() && credit > 0 && !ended && !opening && listener != null;
     }
 
     /** Opens the bypass with a message if its rule allows that; the caller then starts the loop. */
     boolean openBypass(UnifiedMessage message) {
-        ListenerAdapter to = outlet;
+        ListenerAdapter to = listener;
         if (to == null
                 || !BufferBypass.applies(
-                        !scheduled && !opening, credit, stock, hub.sequencer, to)) {
+                        !scheduled && !opening, credit, pending, shared.sequencer, to)) {
             return false;
         }
         if (bypass == null) {
-            bypass = new BufferBypass(prompt());
+            bypass = new BufferBypass(inlineBatch());
         }
         bypass.open(message, to, credit);
         runner = Thread.currentThread();
@@ -194,9 +198,9 @@ final class DeliveryLoop implements CooperativeTask {
         return true;
     }
 
-    // ---- without the lock
+    // ---- called without the lock
 
-    /** The way past the mailbox that the calling thread has begun; null if it has not. */
+    /** Returns the bypass if the calling thread has opened it, or else null. */
     private @Nullable BufferBypass bypass() {
         BufferBypass open = bypass;
         return open != null && open.isMine() ? open : null;
@@ -208,35 +212,34 @@ final class DeliveryLoop implements CooperativeTask {
         return open != null && !ended && open.add(message);
     }
 
-    /** How many messages wait or are with the listener. */
+    /** Returns the number of pending messages, plus one while the listener runs. */
     int load() {
         synchronized (lock) {
-            return stock.size() + (runner == null ? 0 : 1);
+            return pending.size() + (runner == null ? 0 : 1);
         }
     }
 
     /**
-     * Takes messages out, for their delivery; those that went past the mailbox are in the batch
-     * already.
+     * Fills a batch for delivery; bypassed messages are already in it.
      *
-     * @return where they go; null if there is nothing to do
+     * @return the listener; null if there is nothing to deliver
      */
-    private @Nullable ListenerAdapter take(DeliveryBatch batch, int most) {
+    private @Nullable ListenerAdapter take(DeliveryBatch batch, int max) {
         synchronized (lock) {
-            BufferBypass past = bypass();
-            if (past != null) {
+            BufferBypass open = bypass();
+            if (open != null) {
                 spend(batch.count());
-                return past.close();
+                return open.close();
             }
-            ListenerAdapter to = outlet;
+            ListenerAdapter to = listener;
             if (to == null || !isDeliverable()) {
                 return null;
             }
             runner = Thread.currentThread();
-            stock.fill(batch, Math.min(credit, most));
+            pending.fill(batch, Math.min(credit, max));
             spend(batch.count());
-            if (lock.hasWaiters() && stock.isHalfEmpty()) {
-                // Publishers wake up to much room at once rather than to a little every time.
+            if (lock.hasWaiters() && pending.isHalfEmpty()) {
+                // Wake blocked publishers once for much room, not for every free slot.
                 lock.wake();
             }
             return to;
@@ -248,22 +251,19 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     /**
-     * Ends the delivery of a batch.
-     *
-     * @param to where it went
-     * @param terms what is wanted of the rest
-     * @return what was not delivered and cannot be put back, because the subscription has ended
+     * Ends the delivery of a batch. Undelivered messages are put back, or handed over if the
+     * subscription has ended.
      */
     private void finish(DeliveryBatch batch, ListenerAdapter to) {
         List<UnifiedMessage> left = List.of();
         synchronized (lock) {
-            stock.delivered(batch);
+            pending.delivered(batch);
             int rest = batch.count() - batch.delivered();
             if (rest > 0 && drained) {
                 left = batch.undelivered();
             } else if (rest > 0) {
-                stock.putBack(batch, subscriber.terms());
-                allow(outlet == to ? rest : 0);
+                pending.putBack(batch, subscriber.terms());
+                allow(listener == to ? rest : 0);
             }
             batch.clear();
             runner = null;
@@ -272,40 +272,40 @@ final class DeliveryLoop implements CooperativeTask {
         subscriber.handOver(left);
     }
 
-    /** Ends a run of deliveries, unless there is more; returns whether there is. */
+    /** Returns whether more can be delivered, and ends the run otherwise. */
     private boolean hasMoreOrStops() {
         synchronized (lock) {
             scheduled = isDeliverable();
-            stock.trim();
+            pending.trim();
             return scheduled;
         }
     }
 
-    /** Begins to deliver. */
+    /** Delivers one batch on this thread if that is allowed, and the rest on the executor. */
     private void start() {
-        ListenerAdapter to = outlet;
-        boolean here = bypass() != null || (to != null && to.isPrompt() && !readsStore());
-        if (!here || deliverPromptly()) {
+        ListenerAdapter to = listener;
+        boolean inline = bypass() != null || (to != null && to.isPrompt() && !readsStore());
+        if (!inline || deliverInline()) {
             resume(this);
         }
     }
 
-    /* Whether publishers would have to wait for a disk. */
+    /* Returns whether delivery may read the disk, which must not delay publishers. */
     private boolean readsStore() {
-        PersistentMessages custody = subscriber.persistence();
-        return custody != null && custody.spilledBytes() > 0;
+        PersistentMessages persistence = subscriber.persistence();
+        return persistence != null && persistence.spilledBytes() > 0;
     }
 
-    /* Gets the payloads that only the store has. What cannot be read stays there. */
+    /* Reads spilled payloads. An unreadable message is reported and stays in the store. */
     private void fetch(ListenerAdapter to, DeliveryBatch batch) {
-        PersistentMessages custody = subscriber.persistence();
+        PersistentMessages persistence = subscriber.persistence();
         int before = batch.count();
         batch.replaceAll(
                 message -> {
                     if (!DurableStore.isSpilled(message)) {
                         return message;
                     }
-                    if (custody == null) {
+                    if (persistence == null) {
                         to.unreadable(
                                 message,
                                 MpregException.of(
@@ -314,7 +314,7 @@ final class DeliveryLoop implements CooperativeTask {
                         return null;
                     }
                     try {
-                        return custody.fetch(message);
+                        return persistence.fetch(message);
                     } catch (MpregException e) {
                         to.unreadable(message, e);
                         return null;
@@ -326,37 +326,37 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     /* Returns whether there is more to do. */
-    private boolean deliverPromptly() {
-        DeliveryBatch batch = prompt();
-        ListenerAdapter to = take(batch, TURN);
+    private boolean deliverInline() {
+        DeliveryBatch batch = inlineBatch();
+        ListenerAdapter to = take(batch, ROUND_MESSAGES);
         if (to != null) {
-            deliver(to, batch, prompted());
+            deliver(to, batch, inlineRecorder());
             finish(batch, to);
         }
         return hasMoreOrStops();
     }
 
-    private DeliveryBatch prompt() {
-        DeliveryBatch made = prompt;
+    private DeliveryBatch inlineBatch() {
+        DeliveryBatch made = inlineBatch;
         if (made == null) {
             made = new DeliveryBatch();
-            prompt = made;
+            inlineBatch = made;
         }
         return made;
     }
 
-    private DeliveryRecorder prompted() {
-        DeliveryRecorder made = prompted;
+    private DeliveryRecorder inlineRecorder() {
+        DeliveryRecorder made = inlineRecorder;
         if (made == null) {
-            made = new DeliveryRecorder(hub.events);
-            prompted = made;
+            made = new DeliveryRecorder(shared.events);
+            inlineRecorder = made;
         }
         return made;
     }
 
     @Override
     public boolean resume(Runnable task) {
-        ListenerAdapter to = outlet;
+        ListenerAdapter to = listener;
         try {
             if (to != null) {
                 to.executor().execute(task);
@@ -367,7 +367,7 @@ final class DeliveryLoop implements CooperativeTask {
             synchronized (lock) {
                 scheduled = false;
             }
-            if (hub.events.warnings.allows()) {
+            if (shared.events.warnings.allows()) {
                 LOG.log(
                         Logger.Level.WARNING,
                         "no thread for the listener of subscription '"
@@ -375,7 +375,7 @@ final class DeliveryLoop implements CooperativeTask {
                                 + "'; trying again",
                         e);
             }
-            hub.platform.timers().schedule(RETRY, subscriber::wake);
+            shared.platform.timers().schedule(RETRY, subscriber::wake);
         }
         return false;
     }
@@ -383,24 +383,25 @@ final class DeliveryLoop implements CooperativeTask {
     @Override
     public boolean step() {
         DeliveryBatch batch = new DeliveryBatch();
-        DeliveryRecorder deliveries = new DeliveryRecorder(hub.events);
+        DeliveryRecorder deliveries = new DeliveryRecorder(shared.events);
         long end = 0;
-        for (int round = 0; round < TURNS; round++) {
-            int left = TURN;
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            int left = ROUND_MESSAGES;
             while (left > 0) {
                 ListenerAdapter to = take(batch, left);
                 if (to != null) {
                     deliver(to, batch, deliveries);
                     left -= batch.count();
                     finish(batch, to);
-                } else if ((round == 0 && TURN - left < BUSY) || !more()) {
+                } else if ((round == 0 && ROUND_MESSAGES - left < BUSY_MESSAGES)
+                        || !spinForMore()) {
                     if (!hasMoreOrStops()) {
                         return false;
                     }
                 }
             }
-            long now = hub.platform.clock().nanos();
-            end = round == 0 ? now + NANOS : end;
+            long now = shared.platform.clock().nanos();
+            end = round == 0 ? now + STEP_NANOS : end;
             if (now - end >= 0) {
                 break;
             }
@@ -408,13 +409,13 @@ final class DeliveryLoop implements CooperativeTask {
         return hasMoreOrStops();
     }
 
-    /* Publishers that are at work send the next message sooner than another thread could wake up. */
-    private boolean more() {
+    /* A busy publisher sends the next message sooner than another thread could wake up. */
+    private boolean spinForMore() {
         synchronized (lock) {
-            lookingOut = !isDeliverable();
+            spinning = !isDeliverable();
         }
-        for (int look = 0; look < LOOKS; look++) {
-            if (!lookingOut) {
+        for (int spin = 0; spin < WAIT_SPINS; spin++) {
+            if (!spinning) {
                 gather();
                 return true;
             }
@@ -423,12 +424,9 @@ final class DeliveryLoop implements CooperativeTask {
         return false;
     }
 
-    /*
-     * Where one message comes others follow: to take each by itself would have publishers and courier
-     * fight for the lock.
-     */
+    /* Taking each message singly would make publishers and this loop contend for the lock. */
     private static void gather() {
-        for (int look = 0; look < GATHERING; look++) {
+        for (int spin = 0; spin < GATHER_SPINS; spin++) {
             Thread.onSpinWait();
         }
     }
@@ -442,8 +440,8 @@ final class DeliveryLoop implements CooperativeTask {
         }
         measure(batch);
         deliveries.begin(batch.count());
-        boolean veiled = subscriber.terms().patterns().seesControl() && to.isRestricted();
-        if (veiled) {
+        boolean restricted = subscriber.terms().patterns().seesControl() && to.isRestricted();
+        if (restricted) {
             batch.redact(to::view);
         }
         int done = to.deliver(batch, deliveries, () -> isFor(to));
@@ -452,21 +450,21 @@ final class DeliveryLoop implements CooperativeTask {
         batch.delivered(done);
     }
 
-    /** Tells the router now and then how long messages take. */
+    /** Reports the latency of sampled messages to the router. */
     private void measure(DeliveryBatch batch) {
         if (batch.count() == 0 || batch.isReplayed(0)) {
             return;
         }
         UnifiedMessage first = batch.get(0);
-        if ((first.id().low() & SAMPLED) == 0) {
-            hub.router.measured(
+        if ((first.id().low() & SAMPLE_MASK) == 0) {
+            shared.router.measured(
                     TrafficClass.of(InterestKind.SUBSCRIPTION, first.topic()),
-                    Math.max(0, hub.platform.clock().millis() - first.timestamp()));
+                    (double) Math.max(0, shared.platform.clock().millis() - first.timestamp()));
         }
     }
 
     /** Returns whether messages still go to this listener. */
     boolean isFor(ListenerAdapter to) {
-        return !ended && outlet == to;
+        return !ended && listener == to;
     }
 }

@@ -19,27 +19,27 @@ final class Disconnection implements Runnable {
 
     private static final Duration RETRY = Duration.ofMillis(250);
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Runnable end;
 
-    Disconnection(ExchangeContext hub, Runnable end) {
-        this.hub = hub;
+    Disconnection(ExchangeContext shared, Runnable end) {
+        this.shared = shared;
         this.end = end;
     }
 
-    /** What the subscriber is told. */
-    static MpregException failure(ExchangeContext hub, DropRun lost) {
+    /** Returns the error that the subscriber receives. */
+    static MpregException failure(ExchangeContext shared, DropRun lost) {
         String topic = String.valueOf(lost.first().topic());
         return MpregException.of(
                 ErrorCode.LIMIT_REACHED,
                 "subscription '"
                         + lost.subscription()
                         + "' on node '"
-                        + hub.node.node()
+                        + shared.node.node()
                         + "' has ended, as its policy DISCONNECT demands: its buffer of "
-                        + hub.settings.buffer()
+                        + shared.settings.buffer()
                         + " messages or "
-                        + hub.settings.bufferBytes()
+                        + shared.settings.bufferBytes()
                         + " bytes was full when a message on '"
                         + topic
                         + "' came, because its listener is slower than the publishers. Subscribe"
@@ -48,8 +48,8 @@ final class Disconnection implements Runnable {
                 Map.of(
                         "subscription", lost.subscription(),
                         "onSlow", SlowConsumerPolicy.DISCONNECT.name(),
-                        "limit", hub.settings.buffer(),
-                        "limitBytes", hub.settings.bufferBytes(),
+                        "limit", shared.settings.buffer(),
+                        "limitBytes", shared.settings.bufferBytes(),
                         "topic", topic,
                         "messageId", lost.first().trackingId().toString()));
     }
@@ -57,10 +57,10 @@ final class Disconnection implements Runnable {
     @Override
     public void run() {
         try {
-            hub.platform.workers().execute(end);
+            shared.platform.workers().execute(end);
         } catch (RuntimeException e) {
             LOG.log(Logger.Level.WARNING, "no thread to end a slow subscription; trying again", e);
-            hub.platform.timers().schedule(RETRY, this);
+            shared.platform.timers().schedule(RETRY, this);
         }
     }
 }

@@ -16,7 +16,7 @@ import io.mpreg.engine.time.UlidSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What everything in one exchange has in common.
+ * The services and state that all parts of one exchange share.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -28,15 +28,15 @@ public final class ExchangeContext {
     public final UlidSource ulids;
     public final Router router;
     public final Monitor monitor;
-    public final BufferMemory holdings;
+    public final BufferMemory bufferMemory;
     public final ExchangeEvents events;
     public final Sequencer sequencer = new Sequencer();
-    public final BlockedOffers owed = new BlockedOffers(sequencer);
+    public final BlockedOffers blockedOffers = new BlockedOffers(sequencer);
     final SubscriberGroups groups;
     private volatile boolean closed;
 
-    /** Learns who keeps the message that is on its way; null if nobody has to. Of the turn. */
-    private @Nullable StorageOutcomes keeping;
+    /** Outcomes of the guaranteed publication being dispatched; guarded by the sequencer lock. */
+    private @Nullable StorageOutcomes outcomes;
 
     public ExchangeContext(
             PubSubSettings settings,
@@ -52,7 +52,7 @@ public final class ExchangeContext {
         this.ulids = ulids;
         this.router = router;
         this.monitor = monitor;
-        this.holdings = new BufferMemory(memory, platform);
+        this.bufferMemory = new BufferMemory(memory, platform);
         this.events =
                 new ExchangeEvents(
                         settings,
@@ -63,13 +63,13 @@ public final class ExchangeContext {
     }
 
     /** Returns the outcomes of the guaranteed publication that this thread dispatches, or null. */
-    public @Nullable StorageOutcomes keeping() {
-        return sequencer.isHeld() ? keeping : null;
+    public @Nullable StorageOutcomes outcomes() {
+        return sequencer.isHeld() ? outcomes : null;
     }
 
     /** Sets the outcomes of the publication being dispatched. Needs the sequencer lock. */
-    public void keeping(@Nullable StorageOutcomes current) {
-        keeping = current;
+    public void outcomes(@Nullable StorageOutcomes current) {
+        outcomes = current;
     }
 
     /** Makes {@link #checkOpen} fail from now on. */

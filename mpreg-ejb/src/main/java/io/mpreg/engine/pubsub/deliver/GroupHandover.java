@@ -8,12 +8,11 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * What waited for a member of a group that left, on its way to those that are still there. Who has
- * room gets it at once. If nobody has, the policy of the one whose turn it is decides; for a member
- * that makes publishers wait the rest waits here, as long as somebody takes something within the
- * time that a publisher would wait.
+ * Moves the pending messages of a departed member to the rest of its group. Members with room get
+ * them immediately. If all are full, the chosen member's policy applies. Under BLOCK the messages
+ * wait here, as long as some member takes one within each block time.
  *
- * <p>It holds no thread while it waits.
+ * <p>A waiting handover holds no thread.
  *
  * <p><b>Threads.</b> Run by one thread at a time.
  */
@@ -23,15 +22,15 @@ final class GroupHandover implements Runnable {
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final String group;
     private final ArrayDeque<UnifiedMessage> left;
     private long deadline;
     private long bytes;
     private long counted;
 
-    GroupHandover(ExchangeContext hub, String group, List<UnifiedMessage> left) {
-        this.hub = hub;
+    GroupHandover(ExchangeContext shared, String group, List<UnifiedMessage> left) {
+        this.shared = shared;
         this.group = group;
         this.left = new ArrayDeque<>(left);
         this.deadline = nextDeadline();
@@ -41,7 +40,7 @@ final class GroupHandover implements Runnable {
     @Override
     public void run() {
         int before = left.size();
-        offerAll(hub.platform.clock().nanos() - deadline >= 0);
+        offerAll(shared.platform.clock().nanos() - deadline >= 0);
         if (left.size() < before) {
             deadline = nextDeadline();
         }
@@ -49,9 +48,9 @@ final class GroupHandover implements Runnable {
             offerAll(true);
         }
         if (left.isEmpty()) {
-            hub.groups.handoverBytes().addAndGet(-counted);
+            shared.groups.handoverBytes().addAndGet(-counted);
         } else {
-            hub.platform.timers().schedule(RETRY_INTERVAL, this::retry);
+            shared.platform.timers().schedule(RETRY_INTERVAL, this::retry);
         }
     }
 
@@ -61,37 +60,40 @@ final class GroupHandover implements Runnable {
         }
     }
 
-    /* All of a node that wait may take what one mailbox may, or one of them alone. */
+    /*
+     * All handovers together are limited to the bytes of one buffer; a single one may exceed
+     * that.
+     */
     private boolean mayWait() {
-        long all = hub.groups.handoverBytes().addAndGet(bytes - counted);
+        long all = shared.groups.handoverBytes().addAndGet(bytes - counted);
         counted = bytes;
-        return all <= hub.settings.bufferBytes() || all == bytes;
+        return all <= shared.settings.bufferBytes() || all == bytes;
     }
 
     private long nextDeadline() {
-        return hub.platform.clock().nanos() + hub.settings.blockTime().toNanos();
+        return shared.platform.clock().nanos() + shared.settings.blockTime().toNanos();
     }
 
-    /* Whether it need not wait any more. */
+    /* Returns whether the message was taken or dropped. */
     private boolean offer(UnifiedMessage message, boolean insist) {
-        SubscriberGroup to = hub.groups.group(group);
+        SubscriberGroup to = shared.groups.group(group);
         if (to == null) {
-            SubscriberGroup.dropUnclaimed(hub, group, message);
+            SubscriberGroup.dropUnclaimed(shared, group, message);
             return true;
         }
         OfferResult offered = to.offer(message, insist);
         if (offered == OfferResult.ENDED) {
-            SubscriberGroup.dropUnclaimed(hub, group, message);
+            SubscriberGroup.dropUnclaimed(shared, group, message);
         }
         return offered != OfferResult.FULL;
     }
 
     private void retry() {
         try {
-            hub.platform.workers().execute(this);
+            shared.platform.workers().execute(this);
         } catch (RuntimeException e) {
-            LOG.log(Logger.Level.DEBUG, "no thread to hand messages on", e);
-            hub.platform.timers().schedule(RETRY_INTERVAL, this::retry);
+            LOG.log(Logger.Level.DEBUG, "no thread to hand messages over to a group", e);
+            shared.platform.timers().schedule(RETRY_INTERVAL, this::retry);
         }
     }
 }

@@ -24,22 +24,25 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where the messages of a subscription go: a listener, and how it wants them. */
+/**
+ * Calls the listener of a subscription: decodes payloads, contains its failures, and signals the
+ * end.
+ */
 public final class ListenerAdapter {
 
     private static final Logger LOG = System.getLogger(ListenerAdapter.class.getName());
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final ClientContext context;
     private final String id;
     private final Type type;
     private final MessageListener<Object> listener;
     private final @Nullable BatchedListener batched;
 
-    // Made with the first delivery, by the one thread that delivers.
+    // Created at the first delivery; confined to the delivering thread.
     private @Nullable Map<String, String> details;
 
-    // The time of the last message, by the one thread that delivers: many have the same.
+    // The last timestamp, cached because many messages share it; confined to the delivering thread.
     private Instant instant = Instant.EPOCH;
     private long millis;
 
@@ -49,12 +52,12 @@ public final class ListenerAdapter {
     private @Nullable CompletableFuture<Void> endStage;
 
     public ListenerAdapter(
-            ExchangeContext hub,
+            ExchangeContext shared,
             ClientContext context,
             String id,
             Type type,
             MessageListener<Object> listener) {
-        this.hub = hub;
+        this.shared = shared;
         this.context = context;
         this.id = id;
         this.type = type;
@@ -63,7 +66,7 @@ public final class ListenerAdapter {
     }
 
     private static @Nullable BatchedListener batched(MessageListener<?> listener) {
-        return listener instanceof BatchedListener taker ? taker : null;
+        return listener instanceof BatchedListener recipient ? recipient : null;
     }
 
     Executor executor() {
@@ -74,22 +77,23 @@ public final class ListenerAdapter {
         return id;
     }
 
-    /** Whether it is for a user who may not see the data of others in events of the node. */
+    /** Returns whether control events about other users must be redacted for this listener. */
     boolean isRestricted() {
         return !context.caller().mayLook();
     }
 
-    /** A message as its user may see it. */
+    /** Returns a message as the listener's user may see it. */
     UnifiedMessage view(UnifiedMessage message) {
         return ControlView.of(message, context.caller().principal());
     }
 
-    /** Whose listener it is. */
     SubscriptionOwner owner() {
         return SubscriptionOwner.of(context.caller(), batched == null ? "" : batched.client());
     }
 
-    /** Completes when nothing comes any more; fails if the node has decided that. */
+    /**
+     * Returns a stage that completes at the end, exceptionally if the node ended the subscription.
+     */
     CompletionStage<Void> ended() {
         CompletableFuture<Void> stage;
         boolean now;
@@ -105,9 +109,9 @@ public final class ListenerAdapter {
     }
 
     /**
-     * Tells once that nothing comes any more.
+     * Signals the end; later calls do nothing.
      *
-     * @param why why the node has decided that; null if the subscriber or the end of the node has
+     * @param why the node's reason; null if the subscriber left or the node stops
      */
     public void end(@Nullable MpregException why) {
         CompletableFuture<Void> stage;
@@ -128,7 +132,7 @@ public final class ListenerAdapter {
         try {
             executor().execute(() -> complete(stage));
         } catch (RuntimeException e) {
-            // Nobody of an application that stops has to wait for it.
+            // The application is stopping; do not leave its threads waiting.
             complete(stage);
         }
     }
@@ -146,9 +150,10 @@ public final class ListenerAdapter {
     }
 
     /**
-     * Brings messages to the listener while it is the one they go to; whatever it throws ends here.
+     * Delivers messages as long as this is the current listener, and catches anything that it
+     * throws.
      *
-     * @return how many it was given
+     * @return the number of delivered messages
      */
     int deliver(DeliveryBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
         if (batch.count() == 0) {
@@ -206,12 +211,12 @@ public final class ListenerAdapter {
         }
     }
 
-    /** Whether the listener takes all messages that there are at once. */
+    /** Returns whether the listener takes whole batches. */
     boolean isBatched() {
         return batched != null;
     }
 
-    /** Whether the listener takes messages on the calling thread. */
+    /** Returns whether the listener takes messages on the calling thread. */
     boolean isPrompt() {
         return batched != null && batched.isPrompt();
     }
@@ -237,11 +242,11 @@ public final class ListenerAdapter {
         return type == Payload.class ? payload : context.codec().decode(payload, type);
     }
 
-    /** Tells of a message that does not reach the listener, because it cannot be read. */
+    /** Reports a message that is skipped because it cannot be read. */
     void unreadable(UnifiedMessage message, RuntimeException e) {
-        hub.events.unreadable.increment();
+        shared.events.unreadable.increment();
         String code = e instanceof MpregException known ? known.code().id() : "MPREG-2002";
-        if (hub.events.warnings.allows()) {
+        if (shared.events.warnings.allows()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "subscription '"
@@ -256,16 +261,16 @@ public final class ListenerAdapter {
                             + type.getTypeName(),
                     LogText.of(e));
         }
-        hub.events.notices.failed(
+        shared.events.controlEvents.failed(
                 id, context.caller().principal(), message, code, String.valueOf(e.getMessage()));
     }
 
     private void failed(UnifiedMessage message, Throwable e) {
-        hub.events.failed.increment();
+        shared.events.failed.increment();
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();
         }
-        if (hub.events.warnings.allows()) {
+        if (shared.events.warnings.allows()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "the listener of subscription '"
@@ -277,7 +282,7 @@ public final class ListenerAdapter {
                             + " on '"
                             + message.topic()
                             + "'; "
-                            + hub.events.failed.sum()
+                            + shared.events.failed.sum()
                             + " such failures on this node so far",
                     LogText.of(e));
         }

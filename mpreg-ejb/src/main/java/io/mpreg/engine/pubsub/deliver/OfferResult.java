@@ -1,13 +1,13 @@
 package io.mpreg.engine.pubsub.deliver;
 
-/** What became of a message that was offered. */
+/** The result of offering a message to a subscriber or group. */
 enum OfferResult {
-    /** It was taken, or the policy of the subscription has decided about it. */
+    /** The message was accepted, or handled by the slow-consumer policy. */
     TAKEN,
-    /** There was no room, and the policy was not asked. */
+    /** The buffer was full, and the policy was not applied. */
     FULL,
     /** The subscription has ended. */
     ENDED,
-    /** There is nobody who wants it. */
+    /** No member matches the message. */
     NOBODY
 }

@@ -19,18 +19,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues and persistent durable names that are to keep one publication, and what becomes of it
- * there.
+ * Collects the outcomes of one guaranteed publication from queues and persistent durable names.
  *
- * <p><b>Threads.</b> Belongs to the thread that publishes until it has named all of them; outcomes
- * come on any thread.
+ * <p><b>Threads.</b> Confined to the publishing thread until all destinations are added; outcomes
+ * complete on any thread.
  */
 public final class StorageOutcomes {
 
     /**
-     * Who is to keep the message.
+     * A queue or durable name that must store the message.
      *
-     * @param refusing the durable name's subscription, if it did not take the message
+     * @param refusing the durable name's subscriber, if it refused the message
      */
     private record Destination(
             boolean isQueue,
@@ -44,32 +43,29 @@ public final class StorageOutcomes {
     }
 
     private final List<Destination> destinations = new ArrayList<>(2);
-    private final Map<Subscriber, PersistentMessages.Write> savings = new HashMap<>(2);
+    private final Map<Subscriber, PersistentMessages.Write> writes = new HashMap<>(2);
     private final List<Subscriber> storedEarlier = new ArrayList<>(0);
     private boolean duplicate;
 
-    /** The message is on its way to the store of a durable name. */
-    void saving(Subscriber by, PersistentMessages.Write saving) {
-        savings.put(by, saving);
+    /** Records a write in flight for a durable name. */
+    void writing(Subscriber by, PersistentMessages.Write write) {
+        writes.put(by, write);
     }
 
-    /**
-     * What is on its way to the store of a durable name that is about to take the message; null if
-     * nothing is.
-     */
+    /** Removes and returns the write in flight for a subscriber; null if there is none. */
     PersistentMessages.@Nullable Write take(Subscriber by) {
-        return savings.remove(by);
+        return writes.remove(by);
     }
 
-    /** A durable name has taken the message. */
-    void taken(String durable, PersistentMessages.Write saving) {
-        destinations.add(new Destination(false, durable, saving.saved(), null));
+    /** Records that a durable name accepted the message. */
+    void taken(String durable, PersistentMessages.Write write) {
+        destinations.add(new Destination(false, durable, write.saved(), null));
     }
 
-    /** Lets go of what no durable name has taken. */
+    /** Releases the writes that no durable name has adopted. */
     public void discard() {
-        savings.values().forEach(saving -> saving.ticket().release());
-        savings.clear();
+        writes.values().forEach(write -> write.ticket().release());
+        writes.clear();
     }
 
     /** Records that a durable name stored the message before the node restarted. */
@@ -86,44 +82,45 @@ public final class StorageOutcomes {
         return storedEarlier.contains(one) || refusing().contains(one);
     }
 
-    /** The durable names that did not take the message. */
+    /** Returns the subscribers that refused the message. */
     public List<Subscriber> refusing() {
         List<Subscriber> all = new ArrayList<>(0);
-        for (Destination keeper : destinations) {
-            if (keeper.refusing != null) {
-                all.add(keeper.refusing);
+        for (Destination destination : destinations) {
+            if (destination.refusing != null) {
+                all.add(destination.refusing);
             }
         }
         return all;
     }
 
-    /** A durable name did not take the message. */
+    /** Records that a durable name refused the message. */
     void refused(Subscriber by, String durable, MpregException why) {
         destinations.add(new Destination(false, durable, CompletableFuture.failedFuture(why), by));
     }
 
-    /** The message is on its way to a queue. */
+    /** Records a send in flight to a queue. */
     public void sending(String queue, CompletableFuture<?> sent) {
         destinations.add(new Destination(true, queue, sent, null));
     }
 
     /**
-     * The message was published before: goes on with the durable names that have taken it.
+     * Marks the message as a duplicate and copies the outcomes of the names that accepted it
+     * earlier.
      *
-     * @param again offers it to one that did not take it then
+     * @param again offers the message to a subscriber that refused it earlier
      */
     public void repeat(StorageOutcomes first, Consumer<Subscriber> again) {
         duplicate = true;
-        for (Destination keeper : first.destinations) {
-            if (keeper.refusing != null) {
-                again.accept(keeper.refusing);
-            } else if (!keeper.isQueue) {
-                destinations.add(keeper);
+        for (Destination destination : first.destinations) {
+            if (destination.refusing != null) {
+                again.accept(destination.refusing);
+            } else if (!destination.isQueue) {
+                destinations.add(destination);
             }
         }
     }
 
-    /** Completes when all have the message or have refused it. */
+    /** Returns a future that completes when every destination has stored or refused the message. */
     public CompletableFuture<Void> settled() {
         CompletableFuture<?>[] all =
                 destinations.stream().map(Destination::outcome).toArray(CompletableFuture[]::new);
@@ -131,31 +128,31 @@ public final class StorageOutcomes {
     }
 
     /**
-     * The receipt, once it is {@link #settled}.
+     * Returns the receipt, once the outcomes are {@link #settled}.
      *
-     * @throws MpregException if one of them did not take it; it names those that did
+     * @throws MpregException if a destination failed; the error also names the successful ones
      */
     public PublishReceipt receipt(Publication publication, PublishReceipt plain) {
-        List<Destination> having = new ArrayList<>(destinations.size());
+        List<Destination> stored = new ArrayList<>(destinations.size());
         Map<Destination, MpregException> failures = new LinkedHashMap<>(0);
-        for (Destination keeper : destinations) {
-            MpregException failure = failure(keeper.outcome);
+        for (Destination destination : destinations) {
+            MpregException failure = failure(destination.outcome);
             if (failure == null) {
-                having.add(keeper);
-            } else if (!keeper.isQueue || failure.code() != ErrorCode.NOT_FOUND) {
-                // A queue that was deleted meanwhile is none that has to keep it.
-                failures.put(keeper, failure);
+                stored.add(destination);
+            } else if (!destination.isQueue || failure.code() != ErrorCode.NOT_FOUND) {
+                // Any failure counts, except that of a queue deleted meanwhile.
+                failures.put(destination, failure);
             }
         }
         if (!failures.isEmpty()) {
-            throw failure(publication.topic(), plain.messageId(), having, failures);
+            throw failure(publication.topic(), plain.messageId(), stored, failures);
         }
-        return plain.keptBy(names(having, true), names(having, false), duplicate);
+        return plain.keptBy(names(stored, true), names(stored, false), duplicate);
     }
 
-    private static List<String> names(List<Destination> keepers, boolean queues) {
-        return keepers.stream()
-                .filter(keeper -> keeper.isQueue == queues)
+    private static List<String> names(List<Destination> destinations, boolean queues) {
+        return destinations.stream()
+                .filter(destination -> destination.isQueue == queues)
                 .map(Destination::name)
                 .toList();
     }
@@ -178,7 +175,7 @@ public final class StorageOutcomes {
     private static MpregException failure(
             String topic,
             Ulid id,
-            List<Destination> having,
+            List<Destination> stored,
             Map<Destination, MpregException> failures) {
         Map.Entry<Destination, MpregException> first = failures.entrySet().iterator().next();
         MpregException why = first.getValue();
@@ -192,16 +189,17 @@ public final class StorageOutcomes {
                         + (failures.size() > 1 ? " and " + (failures.size() - 1) + " more" : "")
                         + ": "
                         + why.getMessage()
-                        + (having.isEmpty() ? "" : "; it was kept by " + having)
-                        + ". Publish it again with this messageId; with EXACTLY_ONCE it is one"
-                        + " message for all who have it already";
+                        + (stored.isEmpty() ? "" : "; it was kept by " + stored)
+                        + ". Publish it again with this messageId; with EXACTLY_ONCE no receiver"
+                        + " gets it twice";
         Map<String, Object> details = new LinkedHashMap<>(why.details());
         details.put("messageId", id.toString());
         details.put("topic", topic);
-        details.put("queues", names(having, true));
-        details.put("durables", names(having, false));
+        details.put("queues", names(stored, true));
+        details.put("durables", names(stored, false));
         Map<String, String> refused = new LinkedHashMap<>();
-        failures.forEach((keeper, failure) -> refused.put(keeper.name, failure.code().id()));
+        failures.forEach(
+                (destination, failure) -> refused.put(destination.name, failure.code().id()));
         details.put("refused", refused);
         return why.code() == ErrorCode.LIMIT_REACHED
                 ? MpregLimitException.refusal(text, details)

@@ -25,17 +25,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscription: takes messages from publishers, keeps them in order within bounds, and has them
- * brought to its listener, one at a time.
+ * One subscription: accepts messages from publishers, buffers them in order, and starts their
+ * delivery to its listener.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Its lock is held for a few instructions
- * at a time and never while foreign code runs.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Its lock is never held while foreign
+ * code runs.
  */
 public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     private static final Logger LOG = System.getLogger(Subscriber.class.getName());
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Consumer<Subscriber> onDisconnect;
     private final SubscriberLock lock;
     private final DeliveryLoop loop;
@@ -50,34 +50,37 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     private @Nullable PendingDrops drops;
 
     /**
-     * @param id its id while nobody listens
-     * @param custody keeps the messages beyond the process; null for none
+     * Creates a subscription without a listener.
+     *
+     * @param id the id until a listener attaches
+     * @param persistence the storage of a persistent name; null for none
      * @param onDisconnect ends the subscription when it is too slow; called on a worker
      */
     public Subscriber(
-            ExchangeContext hub,
+            ExchangeContext shared,
             String id,
             SubscriptionTerms terms,
-            @Nullable PersistentMessages custody,
+            @Nullable PersistentMessages persistence,
             Consumer<Subscriber> onDisconnect) {
-        this.hub = hub;
+        this.shared = shared;
         this.id = id;
         this.terms = terms;
         this.onDisconnect = onDisconnect;
-        this.lock = new SubscriberLock(hub.platform.clock());
-        this.pending = new PendingMessages(hub.settings, hub.holdings, terms, custody);
-        this.loop = new DeliveryLoop(hub, this, lock, pending, terms.credit());
+        this.lock = new SubscriberLock(shared.platform.clock());
+        this.pending =
+                new PendingMessages(shared.settings, shared.bufferMemory, terms, persistence);
+        this.loop = new DeliveryLoop(shared, this, lock, pending, terms.credit());
     }
 
-    /** A subscription with a listener. */
+    /** Creates a subscription with a listener. */
     public Subscriber(
-            ExchangeContext hub,
+            ExchangeContext shared,
             SubscriptionTerms terms,
             ListenerAdapter to,
-            @Nullable PersistentMessages custody,
+            @Nullable PersistentMessages persistence,
             Consumer<Subscriber> onDisconnect) {
-        this(hub, to.id(), terms, custody, onDisconnect);
-        loop.outlet = to;
+        this(shared, to.id(), terms, persistence, onDisconnect);
+        loop.listener = to;
     }
 
     @Override
@@ -96,9 +99,9 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         if (!terms.filter().isEmpty()) {
             remarks.add("if its headers have " + terms.filter());
         }
-        PersistentMessages custody = persistence();
-        if (custody != null) {
-            remarks.add("kept on disk for durable name '" + custody.name() + "'");
+        PersistentMessages persistence = persistence();
+        if (persistence != null) {
+            remarks.add("kept on disk for durable name '" + persistence.name() + "'");
         } else if (isDetached()) {
             remarks.add("kept until somebody subscribes under the durable name");
         }
@@ -114,21 +117,20 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     public boolean isDetached() {
-        return loop.outlet == null;
+        return loop.listener == null;
     }
 
     public @Nullable ListenerAdapter listener() {
-        return loop.outlet;
+        return loop.listener;
     }
 
-    /** Whose it is. */
     @Override
     public SubscriptionOwner owner() {
-        ListenerAdapter to = loop.outlet;
+        ListenerAdapter to = loop.listener;
         return to == null ? SubscriptionOwner.NOBODY : to.owner();
     }
 
-    /** Whether that is still where messages go. */
+    /** Returns whether messages still go to this listener. */
     boolean isFor(ListenerAdapter to) {
         return loop.isFor(to);
     }
@@ -137,31 +139,31 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         return terms.wants(message);
     }
 
-    /** How many messages wait or are with the listener. */
+    /** Returns the number of pending messages, plus one while the listener runs. */
     int load() {
         return loop.load();
     }
 
-    /** Who keeps the messages beyond the process; null if nobody does. */
+    /** Returns the storage of a persistent name, or else null. */
     @Nullable PersistentMessages persistence() {
         synchronized (lock) {
             return pending.persistence();
         }
     }
 
-    /** Whether its messages are kept beyond the process. */
+    /** Returns whether the messages survive a restart. */
     public boolean isPersistent() {
         return persistence() != null;
     }
 
-    /** Has the messages kept by somebody else from now on; by nobody if there is none. */
-    public void persistIn(@Nullable PersistentMessages custody) {
+    /** Switches to other storage, or to memory only if that is null. */
+    public void persistIn(@Nullable PersistentMessages persistence) {
         synchronized (lock) {
-            pending.persistIn(custody);
+            pending.persistIn(persistence);
         }
     }
 
-    // ---- messages come
+    // ---- incoming messages
 
     @Override
     public void accept(UnifiedMessage message) {
@@ -171,88 +173,88 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     /**
-     * Takes a message.
+     * Offers a message without waiting.
      *
-     * @param insist whether to drop one as the policy has it where there is no room
+     * @param insist whether the slow-consumer policy applies if the buffer is full
      */
     OfferResult offer(UnifiedMessage message, boolean insist) {
         if (loop.addToBypass(message)) {
             return OfferResult.TAKEN;
         }
         boolean start = false;
-        boolean tell = false;
+        boolean report = false;
         synchronized (lock) {
             if (loop.ended) {
                 return OfferResult.ENDED;
             }
             boolean away = loop.isAway();
-            StorageOutcomes keeping = pending.isGuaranteed(message) ? hub.keeping() : null;
-            PersistentMessages.Write saving = keeping == null ? null : keeping.take(this);
-            if (keeping != null && saving != null) {
-                tell = addGuaranteed(message, saving, keeping);
-            } else if (keeping != null && keeping.skips(this)) {
+            StorageOutcomes outcomes = pending.isGuaranteed(message) ? shared.outcomes() : null;
+            PersistentMessages.Write write = outcomes == null ? null : outcomes.take(this);
+            if (outcomes != null && write != null) {
+                report = addGuaranteed(message, write, outcomes);
+            } else if (outcomes != null && outcomes.skips(this)) {
                 return OfferResult.TAKEN;
             } else if (loop.openBypass(message)) {
                 start = true;
             } else if (pending.hasRoom(message, away)) {
-                tell = coalesced(pending.add(message));
+                report = coalesced(pending.add(message));
             } else if (!insist) {
                 return OfferResult.FULL;
             } else if (SlowConsumerRule.blocks(terms.onSlow(), away)
-                    && hub.owed.add(this, message)) {
+                    && shared.blockedOffers.add(this, message)) {
                 return OfferResult.TAKEN;
             } else {
-                tell = SlowConsumerRule.onFull(pending, message, terms.onSlow(), away, drops());
+                report = SlowConsumerRule.onFull(pending, message, terms.onSlow(), away, drops());
             }
-            start = start || loop.starts();
+            start = start || loop.schedule();
         }
-        settle(start, tell);
+        afterUnlock(start, report);
         return OfferResult.TAKEN;
     }
 
     /* Adds or refuses a guaranteed message; returns whether a drop report is due. */
     private boolean addGuaranteed(
-            UnifiedMessage message, PersistentMessages.Write saving, StorageOutcomes keeping) {
+            UnifiedMessage message, PersistentMessages.Write write, StorageOutcomes outcomes) {
         String name = Objects.requireNonNull(pending.persistence()).name();
-        boolean tell = SlowConsumerRule.beforeGuaranteed(pending, message, drops());
+        boolean report = SlowConsumerRule.beforeGuaranteed(pending, message, drops());
         if (pending.hasRoom(message, true)) {
-            keeping.taken(name, saving);
-            tell |= coalesced(pending.addWritten(message, saving.ticket()));
+            outcomes.taken(name, write);
+            report |= coalesced(pending.addWritten(message, write.ticket()));
         } else {
-            saving.ticket().release();
-            keeping.refused(this, name, pending.full(name));
+            write.ticket().release();
+            outcomes.refused(this, name, pending.full(name));
         }
-        return tell;
+        return report;
     }
 
     private boolean coalesced(@Nullable UnifiedMessage replaced) {
         return replaced != null && drops().add(replaced, DropReason.COALESCED);
     }
 
-    /** Brings a message to the store that this one is about to take, if it has a store. */
-    public void save(UnifiedMessage message, StorageOutcomes keeping) {
-        PersistentMessages custody = persistence();
-        if (custody == null) {
+    /** Starts to write a guaranteed message ahead of its dispatch, if this name is persistent. */
+    public void save(UnifiedMessage message, StorageOutcomes outcomes) {
+        PersistentMessages persistence = persistence();
+        if (persistence == null) {
             return;
         }
-        if (custody.repeatsRecovered(message)) {
-            keeping.storedEarlier(this, custody.name());
+        if (persistence.repeatsRecovered(message)) {
+            outcomes.storedEarlier(this, persistence.name());
             return;
         }
         try {
-            keeping.saving(this, custody.save(message));
+            outcomes.writing(this, persistence.save(message));
         } catch (MpregException e) {
-            keeping.refused(this, custody.name(), e);
+            outcomes.refused(this, persistence.name(), e);
         }
     }
 
-    /** Takes a message, waiting a bounded time for room. */
+    /** Offers a message, waiting up to the block time for room. */
     void offerBlocking(UnifiedMessage message) {
         boolean start;
-        boolean tell = false;
+        boolean report = false;
         synchronized (lock) {
             if (!loop.isMine()) {
-                lock.await(hub.settings.blockTime(), () -> loop.ended || hasRoom(message));
+                lock.await(shared.settings.blockTime(), () -> loop.ended || hasRoom(message));
             }
             if (loop.ended) {
                 return;
@@ -260,20 +262,20 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             if (hasRoom(message)) {
                 pending.add(message);
             } else {
-                tell =
+                report =
                         SlowConsumerRule.onFull(
                                 pending, message, SlowConsumerPolicy.BLOCK, false, drops());
             }
-            start = loop.starts();
+            start = loop.schedule();
         }
-        settle(start, tell);
+        afterUnlock(start, report);
     }
 
     private boolean hasRoom(UnifiedMessage message) {
         return pending.hasRoom(message, loop.isAway());
     }
 
-    /** Begins with messages that were kept before the node stopped. */
+    /** Opens the subscription with messages recovered from the store. */
     void restore(List<UnifiedMessage> kept) {
         synchronized (lock) {
             pending.restore(kept);
@@ -281,90 +283,90 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         }
     }
 
-    /** Takes over what waited for another subscription, as far as these terms want it. */
+    /** Takes over another subscription's pending messages, as far as the terms cover them. */
     void inherit(List<UnifiedMessage> left, SubscriptionTerms wanted) {
         boolean start;
         synchronized (lock) {
             pending.inherit(left, wanted, !loop.isOpening());
-            start = loop.starts();
+            start = loop.schedule();
         }
-        settle(start, false);
+        afterUnlock(start, false);
     }
 
-    // ---- messages go
+    // ---- outgoing messages
 
-    /** About how much memory the messages take that wait. */
+    /** Returns the approximate heap size of the pending messages. */
     public long bytes() {
         synchronized (lock) {
             return pending.bytes();
         }
     }
 
-    /** Gives up what waits beyond so many bytes, because the node is short of memory. */
-    public void shed(long most) {
-        boolean tell;
+    /** Reduces the pending messages to a size in bytes, because the node is short of memory. */
+    public void shed(long max) {
+        boolean report;
         synchronized (lock) {
-            tell =
-                    pending.bytes() > most
+            report =
+                    pending.bytes() > max
                             && SlowConsumerRule.onMemoryShortage(
-                                    pending, most, terms.onSlow(), drops());
+                                    pending, max, terms.onSlow(), drops());
         }
-        settle(false, tell);
+        afterUnlock(false, report);
     }
 
-    /** Takes out of a batch what waited so long that it is worthless. */
+    /** Drops the expired messages of a batch and refunds their credit. */
     void expire(DeliveryBatch batch, ListenerAdapter to) {
         int before = batch.count();
-        boolean tell;
+        boolean report;
         synchronized (lock) {
-            tell = pending.expire(batch, hub.platform.clock().millis(), drops());
+            report = pending.expire(batch, shared.platform.clock().millis(), drops());
         }
-        settle(false, tell);
+        afterUnlock(false, report);
         request(to, before - batch.count());
     }
 
-    /** Allows a listener more messages, if they still go to it. */
+    /** Grants credit, if the listener is still the current one. */
     void request(ListenerAdapter by, int messages) {
         boolean start;
         synchronized (lock) {
-            loop.allow(loop.outlet == by ? messages : 0);
-            start = loop.starts();
+            loop.allow(loop.listener == by ? messages : 0);
+            start = loop.schedule();
         }
-        settle(start, false);
+        afterUnlock(start, false);
     }
 
-    /** Begins to deliver if there is something to deliver. */
+    /** Starts delivery if any message is deliverable. */
     void wake() {
         boolean start;
         synchronized (lock) {
-            start = loop.starts();
+            start = loop.schedule();
         }
-        settle(start, false);
+        afterUnlock(start, false);
     }
 
-    /* What must happen outside the lock. */
-    private void settle(boolean start, boolean tell) {
+    /* Runs the effects that must happen outside the locks. */
+    private void afterUnlock(boolean start, boolean report) {
         if (start) {
-            hub.sequencer.defer(loop.starter);
+            shared.sequencer.defer(loop.starter);
         }
-        if (tell) {
-            hub.sequencer.defer(drops());
+        if (report) {
+            shared.sequencer.defer(drops());
         }
     }
 
     private PendingDrops drops() {
         if (drops == null) {
-            drops = new PendingDrops(hub.events, this, lock);
+            drops = new PendingDrops(shared.events, this, lock);
         }
         return drops;
     }
 
-    // ---- listeners come and go
+    // ---- listener lifecycle
 
     /**
-     * Begins to deliver: first these messages, then what came live in the meantime.
+     * Starts delivery with these backlog messages, followed by the live ones.
      *
-     * @return how many messages come before the live ones
+     * @return the number of replayed messages
      */
     int open(List<BacklogEntry> kept) {
         int replayed;
@@ -373,30 +375,29 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             pending.join(kept, terms);
             replayed = pending.replayed();
             loop.open();
-            start = loop.starts();
+            start = loop.schedule();
         }
-        settle(start, false);
+        afterUnlock(start, false);
         return replayed;
     }
 
-    /** Gives a subscription that lost its listener a new one; what waits counts as replayed. */
+    /** Attaches a new listener; returns the number of pending messages, which count as replayed. */
     public int attach(SubscriptionTerms other, ListenerAdapter to) {
         int replayed;
         boolean start;
         synchronized (lock) {
             switchTo(other, to, true, false);
             replayed = pending.replayed();
-            start = loop.starts();
+            start = loop.schedule();
         }
-        settle(start, false);
+        afterUnlock(start, false);
         return replayed;
     }
 
     /**
-     * Gives a subscription that lost its listener a new one, which gets nothing before {@link
-     * #open}.
+     * Attaches a new listener, which gets nothing before {@link #open}.
      *
-     * @param past whether all that waits counts as replayed
+     * @param past whether all pending messages count as replayed
      */
     void prepare(SubscriptionTerms other, ListenerAdapter to, boolean past) {
         synchronized (lock) {
@@ -410,25 +411,25 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         id = to.id();
         terms = other;
         tooSlow = null;
-        loop.turnTo(to, other.credit(), waits);
+        loop.switchTo(to, other.credit(), waits);
     }
 
     /**
-     * Takes the listener away at the wish of its owner, and waits until it is quiet, unless it
-     * takes whole batches; messages are kept from now on.
+     * Detaches a listener at its owner's request; messages accumulate from now on. Waits for a
+     * running call unless the listener takes batches.
      *
-     * @return false if that listener was not there
+     * @return false if it was not the current listener
      */
     public boolean detach(ListenerAdapter from) {
         return detach(from, !from.isBatched(), false);
     }
 
-    /** The same, for another listener of the same owner that is about to come. */
+    /** Detaches a listener like {@link #detach}, for a replacement that is about to attach. */
     public boolean detachForReplacement(ListenerAdapter from) {
         return detach(from, !from.isBatched(), true);
     }
 
-    /** The same for the sake of another owner. */
+    /** Detaches a listener on the node's decision, and always waits for a running call. */
     public boolean detachAndWait(ListenerAdapter from) {
         return detach(from, true, false);
     }
@@ -447,13 +448,13 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     /**
-     * Ends the subscription, if its messages still go to that listener.
+     * Ends the subscription if that listener is the current one.
      *
-     * @return whether they did
+     * @return whether it was
      */
     boolean stop(ListenerAdapter from) {
         synchronized (lock) {
-            if (loop.outlet != from) {
+            if (loop.listener != from) {
                 return false;
             }
             loop.ended = true;
@@ -463,9 +464,9 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     /**
-     * Ends the subscription and waits until its listener is quiet.
+     * Ends the subscription and waits for a running listener.
      *
-     * @return what was still waiting
+     * @return the pending messages
      */
     List<UnifiedMessage> end() {
         synchronized (lock) {
@@ -477,16 +478,16 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     private void awaitQuiet() {
-        if (!loop.awaitQuiet(hub.settings.quietTime())) {
+        if (!loop.awaitQuiet(shared.settings.quietTime())) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "the listener of subscription ''{0}'' is still at work {1} after its end",
+                    "the listener of subscription ''{0}'' is still running {1} after its end",
                     LogText.of(id),
-                    hub.settings.quietTime());
+                    shared.settings.quietTime());
         }
     }
 
-    /** Says who gets what still waits when the subscription ends. */
+    /** Sets the successor that gets the pending messages when the subscription ends. */
     void handOverTo(Consumer<List<UnifiedMessage>> next) {
         successor = next;
     }
@@ -500,11 +501,11 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         if (next != null) {
             next.accept(left);
         } else {
-            terms.group().ifPresent(group -> hub.groups.handOver(group, left));
+            terms.group().ifPresent(group -> shared.groups.handOver(group, left));
         }
     }
 
-    /** Ends the subscription because it is too slow. */
+    /** Disconnects the subscriber if its slow-consumer policy says so. */
     @Override
     public void onDropped(DropRun lost) {
         if (!SlowConsumerRule.disconnects(terms.onSlow(), lost.reason())) {
@@ -514,15 +515,15 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             if (loop.ended || tooSlow != null) {
                 return;
             }
-            // What is kept for good outlives a slow listener.
+            // A persistent name outlives its slow listener.
             loop.ended = !pending.isPersistent();
-            tooSlow = Disconnection.failure(hub, lost);
+            tooSlow = Disconnection.failure(shared, lost);
             lock.wake();
         }
-        new Disconnection(hub, () -> onDisconnect.accept(this)).run();
+        new Disconnection(shared, () -> onDisconnect.accept(this)).run();
     }
 
-    /** Why it was ended for being too slow; null if it was not. */
+    /** Returns the error if the subscriber was disconnected as too slow, or else null. */
     public @Nullable MpregException tooSlow() {
         return tooSlow;
     }

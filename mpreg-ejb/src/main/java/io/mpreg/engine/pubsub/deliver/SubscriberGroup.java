@@ -19,14 +19,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Subscriptions that share their messages: each goes to one of those that want it.
+ * Subscriptions that share their messages: each message goes to one matching member.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; members come and go under the lock of
- * {@link SubscriberGroups}.
+ * <p><b>Threads.</b> Safe for use by any number of threads; members join and leave under the lock
+ * of {@link SubscriberGroups}.
  */
 public final class SubscriberGroup implements RouteReceiver {
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final String name;
     private final GroupChoice choice;
     private final @Nullable String keyHeader;
@@ -37,8 +37,8 @@ public final class SubscriberGroup implements RouteReceiver {
     private volatile boolean samePatterns = true;
 
     SubscriberGroup(
-            ExchangeContext hub, String name, GroupChoice choice, @Nullable String keyHeader) {
-        this.hub = hub;
+            ExchangeContext shared, String name, GroupChoice choice, @Nullable String keyHeader) {
+        this.shared = shared;
         this.name = name;
         this.choice = choice;
         this.keyHeader = keyHeader;
@@ -57,14 +57,15 @@ public final class SubscriberGroup implements RouteReceiver {
     @Override
     public void accept(UnifiedMessage message) {
         if (offer(message, true) == OfferResult.ENDED) {
-            hub.sequencer.defer(() -> dropUnclaimed(hub, name, message));
+            shared.sequencer.defer(() -> dropUnclaimed(shared, name, message));
         }
     }
 
     /**
-     * Gives a message to the member whose turn it is; if that has no room, to another one that has.
+     * Offers a message to the chosen member or, if its buffer is full, to another member with room.
+     * If all are full, the policy of the first one applies.
      *
-     * @param insist whether the policy of the first one decides if nobody has room
+     * @param insist whether that also holds for the policy BLOCK
      */
     OfferResult offer(UnifiedMessage message, boolean insist) {
         Subscriber[] all = members;
@@ -100,22 +101,22 @@ public final class SubscriberGroup implements RouteReceiver {
         return keyOf(message) != null;
     }
 
-    /* What decides which member it goes to; null if nothing does. */
+    /* Returns the sticky key of a message, or null. */
     private @Nullable String keyOf(UnifiedMessage message) {
         return choice == GroupChoice.STICKY && keyHeader != null
                 ? message.headers().values().get(keyHeader)
                 : null;
     }
 
-    /** Counts a message that came too late for every member that wanted it. */
-    static void dropUnclaimed(ExchangeContext hub, String name, UnifiedMessage message) {
-        long now = hub.platform.clock().millis();
+    /** Counts a message as dropped because all matching members have ended. */
+    static void dropUnclaimed(ExchangeContext shared, String name, UnifiedMessage message) {
+        long now = shared.platform.clock().millis();
         DropRun drop = new DropRun(name, DropReason.NO_MEMBER, 1, now, null);
         drop.add(message);
-        hub.events.dropped(drop, () -> SubscriptionOwner.NOBODY);
+        shared.events.dropped(drop, () -> SubscriptionOwner.NOBODY);
     }
 
-    /** Whether some member wants the message. */
+    /** Returns whether some member wants the message. */
     public boolean wants(UnifiedMessage message) {
         for (Subscriber member : members) {
             if (wants(member, message)) {
@@ -130,21 +131,21 @@ public final class SubscriberGroup implements RouteReceiver {
     }
 
     boolean hasOthersThan(Subscriber member) {
-        return members.length > 1 || members.length == 1 && members[0] != member;
+        return members.length > 1 || (members.length == 1 && members[0] != member);
     }
 
     void add(Subscriber member) {
         Subscriber[] more = Arrays.copyOf(members, members.length + 1);
         more[more.length - 1] = member;
-        PatternSet wish = member.terms().patterns();
-        boolean isNew = count(patternSets, wish, 1);
-        // Never take different members for alike: the stricter of the two comes first.
+        PatternSet patterns = member.terms().patterns();
+        boolean isNew = count(patternSets, patterns, 1);
+        // Update the flag first, so that readers never skip the pattern check for a new member.
         samePatterns = patternSets.size() == 1;
         members = more;
         if (isNew) {
-            for (TopicPattern pattern : wish.patterns()) {
+            for (TopicPattern pattern : patterns.patterns()) {
                 if (count(registered, pattern, 1)) {
-                    hub.router.add(pattern, this);
+                    shared.router.add(pattern, this);
                 }
             }
         }
@@ -159,12 +160,12 @@ public final class SubscriberGroup implements RouteReceiver {
         if (at < 0) {
             return false;
         }
-        PatternSet wish = member.terms().patterns();
-        boolean isLast = count(patternSets, wish, -1);
+        PatternSet patterns = member.terms().patterns();
+        boolean isLast = count(patternSets, patterns, -1);
         if (isLast) {
-            for (TopicPattern pattern : wish.patterns()) {
+            for (TopicPattern pattern : patterns.patterns()) {
                 if (count(registered, pattern, -1)) {
-                    hub.router.remove(pattern, this);
+                    shared.router.remove(pattern, this);
                 }
             }
         }
@@ -175,10 +176,10 @@ public final class SubscriberGroup implements RouteReceiver {
         return true;
     }
 
-    /* Counts one more or less; returns whether it is the first one or was the last one. */
+    /* Changes a reference count; returns whether the key was added or removed. */
     private static <K> boolean count(Map<K, Integer> counts, K key, int more) {
         Integer now = counts.merge(key, more, (a, b) -> a + b == 0 ? null : a + b);
-        return now == null || more > 0 && now == 1;
+        return now == null || (more > 0 && now == 1);
     }
 
     private boolean wants(Subscriber member, UnifiedMessage message) {
@@ -213,9 +214,12 @@ public final class SubscriberGroup implements RouteReceiver {
         return best;
     }
 
-    /* The highest of all members wins: who comes or goes moves only the keys that it wins. */
+    /*
+     * Rendezvous hashing: the highest value wins, so a joining or leaving member moves only its
+     * own keys.
+     */
     private static long affinity(String key, String member) {
-        long mixed = ((long) key.hashCode() << 32 | member.hashCode() & 0xFFFFFFFFL);
+        long mixed = ((long) key.hashCode() << 32 | (member.hashCode() & 0xFFFFFFFFL));
         mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
         return mixed ^ mixed >>> 31;

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubscriberGroups {
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Map<String, SubscriberGroup> groups = new HashMap<>();
     private final AtomicLong handoverBytes = new AtomicLong();
 
-    SubscriberGroups(ExchangeContext hub) {
-        this.hub = hub;
+    SubscriberGroups(ExchangeContext shared) {
+        this.shared = shared;
     }
 
     /**
-     * Makes a subscription a member. The one that founds the group says how members are chosen, and
-     * gets the replay it asked for; those who come later would get the same messages once more.
+     * Adds a member. The first member sets the choice and gets its replay; later members get none,
+     * because it would repeat the group's messages.
      */
     synchronized int join(
             String name, SubscriptionSpec spec, Subscriber member, BacklogReplay replay) {
@@ -38,17 +38,17 @@ final class SubscriberGroups {
     }
 
     /**
-     * Has a subscription go on under other terms, in a group or in none, whatever it was in before.
+     * Changes the terms of a subscription, which may enter, leave or change its group.
      *
-     * @param turning gives it the other terms
-     * @return whether it shares its messages with nobody yet, and so gets the replay it asked for
+     * @param applyTerms applies the new terms
+     * @return whether no other member shares its messages, so that it gets its replay
      */
     synchronized boolean move(
             Subscriber member,
             SubscriptionTerms after,
             SubscriptionSpec spec,
             BacklogReplay replay,
-            Runnable turning) {
+            Runnable applyTerms) {
         SubscriptionTerms before = member.terms();
         SubscriberGroup joined = after.group().map(groups::get).orElse(null);
         boolean shares = joined != null && joined.hasOthersThan(member);
@@ -57,13 +57,13 @@ final class SubscriberGroups {
                     if (before.group().isPresent()) {
                         leave(before.group().get(), member);
                     } else {
-                        before.patterns().patterns().forEach(p -> hub.router.remove(p, member));
+                        before.patterns().patterns().forEach(p -> shared.router.remove(p, member));
                     }
-                    turning.run();
+                    applyTerms.run();
                     if (after.group().isPresent()) {
                         named(after.group().get(), spec).add(member);
                     } else {
-                        after.patterns().patterns().forEach(p -> hub.router.add(p, member));
+                        after.patterns().patterns().forEach(p -> shared.router.add(p, member));
                     }
                 });
         return !shares;
@@ -74,22 +74,22 @@ final class SubscriberGroups {
                 name,
                 key ->
                         new SubscriberGroup(
-                                hub, name, spec.choice(), spec.keyHeader().orElse(null)));
+                                shared, name, spec.choice(), spec.keyHeader().orElse(null)));
     }
 
-    /** Gives what waited for a member that left to those that are still there. */
+    /** Passes the pending messages of a departed member to the remaining members. */
     void handOver(String name, List<UnifiedMessage> left) {
         if (group(name) != null) {
-            new GroupHandover(hub, name, left).run();
+            new GroupHandover(shared, name, left).run();
         }
     }
 
-    /** About how many bytes wait for members to have room, of all that members have left. */
+    /** Returns the approximate size of all messages in handovers. */
     AtomicLong handoverBytes() {
         return handoverBytes;
     }
 
-    /** The group of that name, if it has members. */
+    /** Returns the group of that name, or null if it has no members. */
     synchronized @Nullable SubscriberGroup group(String name) {
         return groups.get(name);
     }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * A lock, and the threads that wait for something to change under it.
+ * The monitor lock of a subscriber, with a count of the threads that wait on it.
  *
- * <p><b>Threads.</b> Guarded by the lock.
+ * <p><b>Threads.</b> Callers synchronize on this object.
  */
 final class SubscriberLock {
 
@@ -20,25 +20,22 @@ final class SubscriberLock {
         this.clock = clock;
     }
 
-    /** Whether somebody waits. */
     boolean hasWaiters() {
         return waiting > 0;
     }
 
-    /** Lets those who wait look again. */
+    /** Wakes all waiting threads. */
     void wake() {
         if (waiting > 0) {
             notifyAll();
         }
     }
 
-    /*
-     * An interrupt is kept for whoever waits next: ending early would break the promise.
-     */
     /**
-     * Waits until something is so.
+     * Waits for a condition. An interrupt is restored afterwards, because callers rely on the full
+     * wait.
      *
-     * @return false if it was not within the time
+     * @return false on timeout
      */
     boolean await(Duration time, BooleanSupplier done) {
         if (done.getAsBoolean()) {

@@ -17,19 +17,21 @@ public final class SubscriptionHandle implements LocalSubscription {
     private final BiPredicate<Subscriber, ListenerAdapter> leave;
 
     /**
-     * @param lasting whether the subscription goes on when the subscriber leaves
-     * @param leave takes the outlet away from the subscription; false if it had gone before
+     * Creates a handle.
+     *
+     * @param durable whether the subscription continues when the subscriber leaves
+     * @param leave detaches the listener; returns false if it was already detached
      */
     public SubscriptionHandle(
-            ListenerAdapter outlet,
+            ListenerAdapter listener,
             Subscriber subscriber,
             int replayed,
-            boolean lasting,
+            boolean durable,
             BiPredicate<Subscriber, ListenerAdapter> leave) {
-        this.listener = outlet;
+        this.listener = listener;
         this.subscriber = subscriber;
         this.replayed = replayed;
-        this.durable = lasting;
+        this.durable = durable;
         this.leave = leave;
     }
 
@@ -38,12 +40,12 @@ public final class SubscriptionHandle implements LocalSubscription {
         return listener.id();
     }
 
-    /** Where its messages go, as long as nobody has taken its place. */
+    /** Returns the listener that this handle was created for. */
     public ListenerAdapter listener() {
         return listener;
     }
 
-    /** The subscription that ends when the subscriber leaves; null if it goes on. */
+    /** Returns the subscriber, or null if it is durable and outlives its listener. */
     public @Nullable Subscriber nonDurable() {
         return durable ? null : subscriber;
     }
@@ -53,7 +55,7 @@ public final class SubscriptionHandle implements LocalSubscription {
         return subscriber.terms().covers(message);
     }
 
-    /** Whether nothing comes here any more. */
+    /** Returns whether this handle's listener gets no more messages. */
     public boolean isOver() {
         return !subscriber.isFor(listener);
     }

@@ -17,31 +17,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions of a node: files them in the router, and takes them out again.
+ * The subscriptions of a node: enforces their limit, and registers them in the router.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class Subscriptions {
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Set<Subscriber> all = ConcurrentHashMap.newKeySet();
 
-    /** How many have or get a place. */
+    /** Subscriptions that exist or are being opened. */
     private final AtomicInteger slots = new AtomicInteger();
 
     private final Consumer<Subscriber> closing = this::close;
     private final BiPredicate<Subscriber, ListenerAdapter> leaving = this::leave;
 
-    public Subscriptions(ExchangeContext hub) {
-        this.hub = hub;
+    public Subscriptions(ExchangeContext shared) {
+        this.shared = shared;
     }
 
-    /** Ends a subscription; the same for all. */
+    /** Returns the callback that ends a subscription; all subscriptions share it. */
     public Consumer<Subscriber> closing() {
         return closing;
     }
 
-    /** Ends a subscription whose subscriber leaves; the same for all. */
+    /** Returns the callback that unsubscribes a listener; all subscriptions share it. */
     public BiPredicate<Subscriber, ListenerAdapter> leaving() {
         return leaving;
     }
@@ -51,36 +51,35 @@ public final class Subscriptions {
     }
 
     /**
-     * Takes room for one more, or refuses it when there are as many as may be.
+     * Reserves a slot for a subscription, or refuses it at the node's limit.
      *
-     * @param before the one whose place it takes, and which may leave its room to it; null if none
+     * @param before the subscription being replaced, which may pass on its slot; null for none
      */
     public void reserveSlot(@Nullable SubscriptionHandle before) {
-        int limit = hub.settings.maxSubscriptions();
+        int limit = shared.settings.maxSubscriptions();
         Subscriber leaving = before == null ? null : before.nonDurable();
-        int most = limit + (leaving != null && all.contains(leaving) ? 1 : 0);
-        if (slots.incrementAndGet() > most) {
+        int max = limit + (leaving != null && all.contains(leaving) ? 1 : 0);
+        if (slots.incrementAndGet() > max) {
             releaseSlot();
             throw MpregLimitException.of(
                     "the node has " + limit + " subscriptions, which is its limit", limit);
         }
     }
 
-    /** Gives room back that was taken. */
     public void releaseSlot() {
         slots.decrementAndGet();
     }
 
-    /** Takes room for what cannot be refused any more. */
+    /** Reserves a slot regardless of the limit, when it is too late to refuse. */
     public void forceSlot() {
         slots.incrementAndGet();
     }
 
     /**
-     * Files a subscription for which room was taken, and begins to deliver.
+     * Registers a subscription that has a slot, and starts its delivery.
      *
-     * @param before one that leaves its place, and what waits for it, to this one; null if none
-     * @return how many messages are replayed
+     * @param before a replaced subscriber whose pending messages are taken over; null for none
+     * @return the number of replayed messages
      */
     public int open(
             Subscriber subscriber,
@@ -91,27 +90,27 @@ public final class Subscriptions {
         all.add(subscriber);
         int replayed;
         if (terms.group().isPresent()) {
-            replayed = hub.groups.join(terms.group().get(), spec, subscriber, replay);
+            replayed = shared.groups.join(terms.group().get(), spec, subscriber, replay);
         } else {
             Set<TopicPattern> patterns = terms.patterns().patterns();
-            replay.register(() -> patterns.forEach(p -> hub.router.add(p, subscriber)));
+            replay.register(() -> patterns.forEach(p -> shared.router.add(p, subscriber)));
             closeInto(before, subscriber, terms);
             replayed = subscriber.open(replay.messages());
         }
         if (subscriber.isEnded()) {
-            // Replaced or disconnected before it was in place.
+            // It was replaced or disconnected during its registration.
             close(subscriber);
         } else {
-            hub.events.notices.created(subscriber.id(), terms, subscriber.owner().user());
+            shared.events.controlEvents.created(subscriber.id(), terms, subscriber.owner().user());
         }
         return replayed;
     }
 
     /**
-     * Has a subscription go on under other terms and for another listener, with everything that
-     * waits for it and is still wanted. It stays in place meanwhile, so that nothing passes it.
+     * Changes the terms and listener of a subscription, keeping the pending messages that still
+     * match. The subscription stays registered, so it misses no message.
      *
-     * @return how many messages are replayed; empty if it has ended meanwhile
+     * @return the number of replayed messages; empty if the subscription has ended meanwhile
      */
     public OptionalInt replace(
             Subscriber known,
@@ -124,73 +123,76 @@ public final class Subscriptions {
             return OptionalInt.empty();
         }
         SubscriptionTerms before = known.terms();
-        Runnable turning = () -> known.prepare(terms, to, replay.isWanted());
-        boolean founds;
+        Runnable applyTerms = () -> known.prepare(terms, to, replay.isWanted());
+        boolean replays;
         if (before.group().isPresent() || terms.group().isPresent()) {
-            founds = hub.groups.move(known, terms, spec, replay, turning);
+            replays = shared.groups.move(known, terms, spec, replay, applyTerms);
         } else {
-            founds = true;
+            replays = true;
             replay.register(
                     () -> {
                         reregister(known, before, terms);
-                        turning.run();
+                        applyTerms.run();
                     });
         }
-        int replayed = known.open(founds ? replay.messages() : List.of());
+        int replayed = known.open(replays ? replay.messages() : List.of());
         from.end(null);
-        hub.events.notices.deleted(from.id(), before, from.owner().user());
+        shared.events.controlEvents.deleted(from.id(), before, from.owner().user());
         if (known.isEnded()) {
             close(known);
         } else {
-            hub.events.notices.created(to.id(), terms, to.owner().user());
+            shared.events.controlEvents.created(to.id(), terms, to.owner().user());
         }
         return OptionalInt.of(replayed);
     }
 
-    /** Files a subscription that was there before the node stopped; its listener is to come. */
+    /** Registers a subscription recovered from the store, without a listener. */
     public void restore(Subscriber subscriber, List<UnifiedMessage> messages) {
         SubscriptionTerms terms = subscriber.terms();
         forceSlot();
         all.add(subscriber);
         subscriber.restore(messages);
-        terms.patterns().patterns().forEach(pattern -> hub.router.add(pattern, subscriber));
+        terms.patterns().patterns().forEach(pattern -> shared.router.add(pattern, subscriber));
     }
 
-    /** Files a subscription that goes on under other terms. */
+    /** Updates the router after a change of patterns. */
     public void reregister(
             Subscriber subscriber, SubscriptionTerms before, SubscriptionTerms after) {
         Set<TopicPattern> old = before.patterns().patterns();
         Set<TopicPattern> now = after.patterns().patterns();
-        now.stream().filter(p -> !old.contains(p)).forEach(p -> hub.router.add(p, subscriber));
-        old.stream().filter(p -> !now.contains(p)).forEach(p -> hub.router.remove(p, subscriber));
+        now.stream().filter(p -> !old.contains(p)).forEach(p -> shared.router.add(p, subscriber));
+        old.stream()
+                .filter(p -> !now.contains(p))
+                .forEach(p -> shared.router.remove(p, subscriber));
     }
 
     /**
-     * Ends a subscription whose listener was taken away, and gives what waits for it to another one
-     * that is in place and delivers nothing yet.
+     * Ends a detached subscription, and passes its pending messages to a successor that is
+     * registered but not yet delivering.
      *
-     * @param before null if there is none
-     * @param terms what the other one wants
+     * @param before the subscription to end; null for none
+     * @param terms the successor's terms
      */
-    public void closeInto(@Nullable Subscriber before, Subscriber heir, SubscriptionTerms terms) {
+    public void closeInto(
+            @Nullable Subscriber before, Subscriber successor, SubscriptionTerms terms) {
         if (before != null) {
-            before.handOverTo(left -> heir.inherit(left, terms));
+            before.handOverTo(left -> successor.inherit(left, terms));
             close(before);
         }
     }
 
     /**
-     * Ends a subscription; its listener is quiet when this returns.
+     * Ends a subscription and waits for a running listener.
      *
-     * @return false if it had ended before
+     * @return false if it had already ended
      */
     public boolean close(Subscriber subscriber) {
         boolean first = all.remove(subscriber);
         SubscriptionTerms terms = subscriber.terms();
         if (terms.group().isPresent()) {
-            hub.groups.leave(terms.group().get(), subscriber);
+            shared.groups.leave(terms.group().get(), subscriber);
         } else {
-            terms.patterns().patterns().forEach(p -> hub.router.remove(p, subscriber));
+            terms.patterns().patterns().forEach(p -> shared.router.remove(p, subscriber));
         }
         List<UnifiedMessage> left = subscriber.end();
         subscriber.handOver(left);
@@ -200,12 +202,11 @@ public final class Subscriptions {
         }
         if (first) {
             releaseSlot();
-            hub.events.notices.deleted(subscriber.id(), terms, subscriber.owner().user());
+            shared.events.controlEvents.deleted(subscriber.id(), terms, subscriber.owner().user());
         }
         return first;
     }
 
-    /** All that there are. */
     public Stream<Subscriber> stream() {
         return all.stream();
     }

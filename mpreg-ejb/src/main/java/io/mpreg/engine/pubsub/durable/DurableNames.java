@@ -22,36 +22,36 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions with durable names: they stay in place while their listener is away, and keep
- * what comes, up to a limit and for a limited time; on demand beyond a restart of the node.
+ * The subscriptions with durable names. They stay registered without a listener and collect
+ * messages, up to a capacity and a timeout. Persistent ones also survive a restart.
  *
- * <p>A name belongs to the user who first used it, or without a user to the application.
+ * <p>A name is scoped to its user or, without a user, to its application.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class DurableNames implements AutoCloseable {
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Subscriptions subscriptions;
     private final DurableStore store;
     private final Map<String, Subscriber> names = new HashMap<>();
     private final Map<String, Timers.Timer> expiries = new HashMap<>();
 
-    public DurableNames(ExchangeContext hub, Subscriptions subscriptions, DurableStore store) {
-        this.hub = hub;
+    public DurableNames(ExchangeContext shared, Subscriptions subscriptions, DurableStore store) {
+        this.shared = shared;
         this.subscriptions = subscriptions;
         this.store = store;
     }
 
-    /** Puts the names in place that the store has kept. */
+    /** Registers the names that are in the store. */
     public void restore() {
         Map<String, Recovered> all = new LinkedHashMap<>();
         store.replay(
                 new DurableStore.Visitor() {
                     @Override
                     public void name(String name, SubscriptionSpec spec) {
-                        StoredMessages custody = new StoredMessages(hub, store, name);
-                        all.put(name, new Recovered(spec, custody, new ArrayList<>()));
+                        StoredMessages persistence = new StoredMessages(shared, store, name);
+                        all.put(name, new Recovered(spec, persistence, new ArrayList<>()));
                     }
 
                     @Override
@@ -61,7 +61,7 @@ public final class DurableNames implements AutoCloseable {
                         if (known == null) {
                             ticket.release();
                         } else {
-                            known.custody.recover(message, ticket);
+                            known.persistence.recover(message, ticket);
                             known.messages.add(message);
                         }
                     }
@@ -70,10 +70,10 @@ public final class DurableNames implements AutoCloseable {
     }
 
     private void restore(String name, Recovered recovered) {
-        SubscriptionTerms terms = SubscriptionTerms.of(recovered.spec, hub.settings);
+        SubscriptionTerms terms = SubscriptionTerms.of(recovered.spec, shared.settings);
         String id = recovered.spec.durable().orElse(name);
         Subscriber subscriber =
-                new Subscriber(hub, id, terms, recovered.custody, slow -> drop(name, slow));
+                new Subscriber(shared, id, terms, recovered.persistence, slow -> drop(name, slow));
         synchronized (names) {
             names.put(name, subscriber);
         }
@@ -82,19 +82,19 @@ public final class DurableNames implements AutoCloseable {
     }
 
     /**
-     * Opens a durable subscription, or goes on with the one of that name.
+     * Opens a durable subscription, or resumes the one with that name.
      *
-     * @param before whose place it takes, unless it is refused; null if there is none
+     * @param before the subscription to replace unless the request is refused; null for none
      */
     public SubscriptionHandle attach(
             String name,
             SubscriptionSpec spec,
             SubscriptionTerms terms,
-            ListenerAdapter outlet,
+            ListenerAdapter listener,
             BacklogReplay replay,
             @Nullable SubscriptionHandle before) {
         Subscriber expected = admit(name, spec, before);
-        // Without the lock, since its listener may be at work.
+        // Outside the lock, because this may wait for a running listener.
         Subscriber leaving = before == null ? null : detachReplaced(before);
         synchronized (names) {
             Subscriber known = active(name);
@@ -102,24 +102,24 @@ public final class DurableNames implements AutoCloseable {
                 changed(name, spec, expected, known);
             }
             if (known != null) {
-                return resume(name, known, spec, terms, outlet, leaving);
+                return resume(name, known, spec, terms, listener, leaving);
             }
             Subscriber fresh =
                     new Subscriber(
-                            hub,
+                            shared,
                             terms,
-                            outlet,
+                            listener,
                             persistence(name, spec.persistent()),
                             slow -> drop(name, slow));
             names.put(name, fresh);
             int replayed = subscriptions.open(fresh, spec, replay, leaving);
-            return handle(name, fresh, outlet, replayed);
+            return handle(name, fresh, listener, replayed);
         }
     }
 
     /*
-     * Takes the listener away from a subscription that leaves its place. One with a durable name
-     * goes on; what waits for another one is to be taken over.
+     * Detaches the listener of a replaced subscription. Returns the subscriber if its pending
+     * messages must be taken over; a durable one keeps them.
      */
     private static @Nullable Subscriber detachReplaced(SubscriptionHandle before) {
         Subscriber leaving = before.nonDurable();
@@ -139,7 +139,10 @@ public final class DurableNames implements AutoCloseable {
         return known == null || known.isEnded() ? null : known;
     }
 
-    /* All that may refuse it. Returns the one that goes on; if there is none, room is taken. */
+    /*
+     * Runs all checks that may refuse the request. Returns the subscriber to resume, or reserves
+     * a slot and returns null.
+     */
     private @Nullable Subscriber admit(
             String name, SubscriptionSpec spec, @Nullable SubscriptionHandle before) {
         synchronized (names) {
@@ -161,7 +164,7 @@ public final class DurableNames implements AutoCloseable {
         }
     }
 
-    /* The one that was to go on has gone since then, or another one has come. */
+    /* Corrects slot and store if the name's subscriber has changed since admit(). */
     private void changed(
             String name,
             SubscriptionSpec spec,
@@ -182,7 +185,7 @@ public final class DurableNames implements AutoCloseable {
             Subscriber known,
             SubscriptionSpec spec,
             SubscriptionTerms terms,
-            ListenerAdapter outlet,
+            ListenerAdapter listener,
             @Nullable Subscriber leaving) {
         ListenerAdapter before = known.listener();
         if (before != null) {
@@ -198,25 +201,25 @@ public final class DurableNames implements AutoCloseable {
         }
         subscriptions.reregister(known, known.terms(), terms);
         subscriptions.closeInto(leaving, known, terms);
-        int replayed = known.attach(terms, outlet);
-        return handle(name, known, outlet, replayed);
+        int replayed = known.attach(terms, listener);
+        return handle(name, known, listener, replayed);
     }
 
     private @Nullable PersistentMessages persistence(String name, boolean persistent) {
-        return persistent ? new StoredMessages(hub, store, name) : null;
+        return persistent ? new StoredMessages(shared, store, name) : null;
     }
 
     private SubscriptionHandle handle(
-            String name, Subscriber subscriber, ListenerAdapter outlet, int replayed) {
+            String name, Subscriber subscriber, ListenerAdapter listener, int replayed) {
         return new SubscriptionHandle(
-                outlet, subscriber, replayed, true, (left, from) -> detach(name, left, from));
+                listener, subscriber, replayed, true, (left, from) -> detach(name, left, from));
     }
 
-    private boolean detach(String name, Subscriber subscriber, ListenerAdapter outlet) {
-        if (!subscriber.detach(outlet)) {
+    private boolean detach(String name, Subscriber subscriber, ListenerAdapter listener) {
+        if (!subscriber.detach(listener)) {
             return false;
         }
-        outlet.end(null);
+        listener.end(null);
         expireLater(name, subscriber);
         return true;
     }
@@ -227,22 +230,22 @@ public final class DurableNames implements AutoCloseable {
                 "subscription '"
                         + from.id()
                         + "' on node '"
-                        + hub.node.node()
-                        + "' has ended: another one has taken over its durable name '"
+                        + shared.node.node()
+                        + "' has ended: another subscription has taken over its durable name '"
                         + name
-                        + "', which one at a time can have. Give each subscriber a name of its"
+                        + "', which allows only one at a time. Give each subscriber a name of its"
                         + " own, or have them share the messages as a group",
                 Map.of("subscription", from.id(), "durable", name));
     }
 
     private void expireLater(String name, Subscriber subscriber) {
         Timers.Timer expiry =
-                hub.platform
+                shared.platform
                         .timers()
                         .schedule(
-                                hub.settings.durableTime(),
+                                shared.settings.durableTime(),
                                 () ->
-                                        hub.platform
+                                        shared.platform
                                                 .workers()
                                                 .execute(() -> expire(name, subscriber)));
         synchronized (names) {
@@ -264,7 +267,7 @@ public final class DurableNames implements AutoCloseable {
         subscriptions.close(subscriber);
     }
 
-    /* A persistent name goes on without its slow listener; another one goes with it. */
+    /* A persistent name loses only its slow listener; any other name ends with it. */
     private void drop(String name, Subscriber subscriber) {
         ListenerAdapter slow = subscriber.listener();
         if (subscriber.isPersistent() && slow != null) {
@@ -283,7 +286,7 @@ public final class DurableNames implements AutoCloseable {
         subscriptions.close(subscriber);
     }
 
-    /** Brings to the store what is still on its way; to be called when everyone is quiet. */
+    /** Flushes and closes the store. Call it when no listener is running. */
     @Override
     public void close() {
         store.close();
@@ -295,7 +298,7 @@ public final class DurableNames implements AutoCloseable {
         }
     }
 
-    /** A name that the store has kept. */
+    /** A name that was read from the store. */
     private record Recovered(
-            SubscriptionSpec spec, StoredMessages custody, List<UnifiedMessage> messages) {}
+            SubscriptionSpec spec, StoredMessages persistence, List<UnifiedMessage> messages) {}
 }

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the messages of one durable name in a store. A message that the store cannot take waits in
- * memory only, which is counted.
+ * Keeps the messages of one durable name in a {@link DurableStore}. A message that the store
+ * refuses stays in memory only, and is counted.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -26,19 +26,20 @@ final class StoredMessages implements PersistentMessages {
 
     private static final Logger LOG = System.getLogger(StoredMessages.class.getName());
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final DurableStore store;
     private final String name;
-    private final Map<UnifiedMessage, DurableStore.Ticket> tickets = new IdentityHashMap<>();
+    private final IdentityHashMap<UnifiedMessage, DurableStore.Ticket> tickets =
+            new IdentityHashMap<>();
 
     /** Timestamps of recovered EXACTLY_ONCE messages; written only before the exchange opens. */
     private final Map<Ulid, Long> recovered = new HashMap<>();
 
-    /** Bytes of payloads that only the store has; guarded by tickets. */
-    private long away;
+    /** Size of the spilled payloads; guarded by tickets. */
+    private long spilledBytes;
 
-    StoredMessages(ExchangeContext hub, DurableStore store, String name) {
-        this.hub = hub;
+    StoredMessages(ExchangeContext shared, DurableStore store, String name) {
+        this.shared = shared;
         this.store = store;
         this.name = name;
     }
@@ -60,15 +61,15 @@ final class StoredMessages implements PersistentMessages {
     }
 
     private boolean isInWindow(long timestamp) {
-        return hub.platform.clock().millis()
-                < Deadlines.after(timestamp, hub.settings.dedupeWindow());
+        return shared.platform.clock().millis()
+                < Deadlines.after(timestamp, shared.settings.dedupeWindow());
     }
 
     @Override
     public void adopt(UnifiedMessage message, DurableStore.Ticket ticket) {
         synchronized (tickets) {
             tickets.put(message, ticket);
-            away += DurableStore.isSpilled(message) ? ticket.bytes() : 0;
+            spilledBytes += DurableStore.isSpilled(message) ? ticket.bytes() : 0;
         }
     }
 
@@ -92,7 +93,7 @@ final class StoredMessages implements PersistentMessages {
             }
             tickets.remove(message);
             tickets.put(without, ticket);
-            away += ticket.bytes();
+            spilledBytes += ticket.bytes();
         }
         return without;
     }
@@ -111,7 +112,7 @@ final class StoredMessages implements PersistentMessages {
         synchronized (tickets) {
             if (tickets.remove(message, ticket)) {
                 tickets.put(whole, ticket);
-                away -= ticket.bytes();
+                spilledBytes -= ticket.bytes();
             }
         }
         return whole;
@@ -120,7 +121,7 @@ final class StoredMessages implements PersistentMessages {
     @Override
     public long spilledBytes() {
         synchronized (tickets) {
-            return away;
+            return spilledBytes;
         }
     }
 
@@ -143,15 +144,15 @@ final class StoredMessages implements PersistentMessages {
                 tickets.put(message, ticket);
             }
         } catch (MpregException e) {
-            hub.events.unsaved.increment();
-            if (hub.events.warnings.allows()) {
+            shared.events.unsaved.increment();
+            if (shared.events.warnings.allows()) {
                 LOG.log(
                         Logger.Level.WARNING,
                         "a message on '"
                                 + message.topic()
                                 + "' waits in memory only for a durable name, because it could not"
                                 + " be kept on disk; "
-                                + hub.events.unsaved.sum()
+                                + shared.events.unsaved.sum()
                                 + " such messages on this node so far",
                         e);
             }
@@ -164,7 +165,7 @@ final class StoredMessages implements PersistentMessages {
         synchronized (tickets) {
             ticket = tickets.remove(message);
             if (ticket != null && DurableStore.isSpilled(message)) {
-                away -= ticket.bytes();
+                spilledBytes -= ticket.bytes();
             }
         }
         if (ticket != null) {

@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the monitor of deliveries, each before its listener runs, and counts them: several at once
- * while they are quick.
+ * Records each delivery in the monitor before its listener runs, and counts it. Deliveries to a
+ * fast listener are recorded in runs.
  *
- * <p><b>Threads.</b> Belongs to the thread that delivers.
+ * <p><b>Threads.</b> Confined to the delivering thread.
  */
 public final class DeliveryRecorder {
 
@@ -19,10 +19,10 @@ public final class DeliveryRecorder {
 
     private static final int MAX_RUN = 64;
 
-    /** Within how many milliseconds deliveries are one run. */
+    /** Maximum duration of a run. */
     private static final long RUN_MILLIS = 1;
 
-    /** How many deliveries pass between two looks at the clock. */
+    /** Deliveries between two readings of the clock. */
     private static final int CLOCK_INTERVAL = 8;
 
     private final ExchangeEvents events;
@@ -42,15 +42,15 @@ public final class DeliveryRecorder {
     }
 
     /**
-     * Begins with messages that have left the mailbox. Places in the order of events are taken for
-     * these only: later ones may be the effects of these.
+     * Begins a batch. Event positions are reserved for its messages only, because later messages
+     * may be their effects.
      */
     public void begin(int messages) {
         coming = messages;
         first = true;
     }
 
-    /** Notes that a message is handed to a listener. */
+    /** Records the delivery of one message. */
     public void add(UnifiedMessage message, boolean replayed, Map<String, String> details) {
         if (!watched) {
             if (++unwatched == MAX_RUN) {
@@ -58,7 +58,7 @@ public final class DeliveryRecorder {
             }
             return;
         }
-        if (left == 0 || left % CLOCK_INTERVAL == 0 && isSlow()) {
+        if (left == 0 || (left % CLOCK_INTERVAL == 0 && isSlow())) {
             next(details);
         }
         left--;
@@ -77,7 +77,7 @@ public final class DeliveryRecorder {
         }
     }
 
-    /** Notes that messages are handed to a listener that takes all of them at once. */
+    /** Records the delivery of a whole batch. */
     public void addAll(MessageBatch batch, Map<String, String> details) {
         int count = batch.count();
         unwatched += watched ? 0 : count;
@@ -90,9 +90,9 @@ public final class DeliveryRecorder {
                             ? -1
                             : events.monitor.reserve(MpregSystem.PUBSUB, next - from);
             if (place >= 0) {
-                EventRun told = events.told.run(batch, from, next - from, now, details);
-                events.monitor.place(place, told, now);
-                events.monitor.countAll(told);
+                EventRun shared = events.sharedRuns.run(batch, from, next - from, now, details);
+                events.monitor.place(place, shared, now);
+                events.monitor.countAll(shared);
             } else {
                 record(batch, from, next, details);
             }
@@ -112,11 +112,11 @@ public final class DeliveryRecorder {
         return now - since > RUN_MILLIS;
     }
 
-    /* A run is as long as the listener is likely to take within a moment. */
+    /* Size a run by the number of messages that the listener probably handles in RUN_MILLIS. */
     private void next(Map<String, String> details) {
         count();
         now = events.clock.millis();
-        // Before the first one the listener was idle: its speed is what it was then.
+        // Idle time before the first message says nothing about the listener's speed.
         if (!first || length == 1) {
             length = now - since > RUN_MILLIS ? 1 : Math.min(MAX_RUN, 2 * length);
         }
@@ -135,7 +135,7 @@ public final class DeliveryRecorder {
         }
     }
 
-    /** Counts what was noted. */
+    /** Ends the batch and counts its deliveries. */
     public void end() {
         if (length > 1 && run != null && isSlow()) {
             length = 1;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Every dropped message by reason, and the last of them one by one.
+ * Counts dropped messages by reason, and remembers the most recent ones.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -33,9 +33,7 @@ public final class DropLedger {
     private int remembered;
     private long all;
 
-    /**
-     * @param capacity how many of the last drops are remembered
-     */
+    /** Creates a ledger that remembers the last {@code capacity} drops. */
     DropLedger(int capacity, Clock clock) {
         this.capacity = capacity;
         this.warnings = new RateLimit(Duration.ofSeconds(10), clock);
@@ -45,9 +43,9 @@ public final class DropLedger {
     }
 
     /**
-     * Notes drops, one at least; returns how many there were so far.
+     * Records a non-empty run of drops and returns the total so far.
      *
-     * @param owner tells whose they were
+     * @param owner supplies the subscription's owner for the log
      */
     long add(DropRun drops, Supplier<SubscriptionOwner> owner) {
         long sum;
@@ -82,7 +80,7 @@ public final class DropLedger {
         }
     }
 
-    /** The last drops, the oldest first. */
+    /** Returns the most recent drops, oldest first. */
     public List<Drop> last() {
         List<Drop> drops = new ArrayList<>();
         synchronized (lock) {

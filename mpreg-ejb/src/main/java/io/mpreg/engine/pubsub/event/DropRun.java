@@ -12,10 +12,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that one subscription, or a group, did not get one after the other for one reason. It
- * has their ids and topics, not the messages.
+ * Consecutive drops of one subscription or group with the same reason. The run holds ids and
+ * topics, not the messages.
  *
- * <p><b>Threads.</b> Guarded by a lock while there is room; any thread reads it.
+ * <p><b>Threads.</b> Filled under a lock; read by any thread.
  */
 public final class DropRun {
 
@@ -27,8 +27,10 @@ public final class DropRun {
     private final long millis;
 
     /**
-     * @param millis when it begins; of all its messages, since it does not last long
-     * @param before another run, which may be one of the same subscription; null for none
+     * Creates an empty run.
+     *
+     * @param millis the start time, which stands for all drops because a run is short
+     * @param before an earlier run whose details may be reused; null for none
      */
     public DropRun(
             String subscription,
@@ -82,12 +84,12 @@ public final class DropRun {
         return events;
     }
 
-    /** The first message; there must be one. */
+    /** Returns the first drop; the run must not be empty. */
     public Event first() {
         return events.event(0);
     }
 
-    /** Adds them to a list, one by one. */
+    /** Appends each drop to a list. */
     void into(List<Drop> all) {
         for (int i = 0; i < events.size(); i++) {
             Event event = events.event(i);

@@ -3,13 +3,14 @@ package io.mpreg.engine.pubsub.event;
 import io.mpreg.engine.time.Platform;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Comes by the subscriptions that lost messages lately, and has them tell of it; at rest while
- * nobody loses any.
+ * Periodically reports the unreported drops of all subscriptions. No timer runs while nothing is
+ * dropped.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -27,21 +28,21 @@ public final class DropSweep {
         this.platform = platform;
     }
 
-    /** Comes by from now on, until nothing was lost there since the last time. */
-    void add(PendingDrops losses) {
-        active.add(losses);
+    /** Includes a subscription in the sweeps until a sweep finds no new drop. */
+    void add(PendingDrops drops) {
+        active.add(drops);
         if (due.compareAndSet(false, true)) {
             platform.timers().schedule(INTERVAL, this::start);
         }
     }
 
-    /** Has everyone tell what was lost until now. */
+    /** Reports all drops so far. */
     public void flush() {
-        for (PendingDrops losses : active) {
-            // Whoever loses something from here on comes again.
-            active.remove(losses);
-            if (losses.sweep()) {
-                add(losses);
+        for (PendingDrops drops : List.copyOf(active)) {
+            // Remove first: a later drop adds the subscription again.
+            active.remove(drops);
+            if (drops.sweep()) {
+                add(drops);
             }
         }
     }
@@ -50,7 +51,7 @@ public final class DropSweep {
         try {
             platform.workers().execute(this::onTime);
         } catch (RuntimeException e) {
-            LOG.log(Logger.Level.DEBUG, "no thread to tell of lost messages", e);
+            LOG.log(Logger.Level.DEBUG, "no thread to report dropped messages", e);
             onTime();
         }
     }

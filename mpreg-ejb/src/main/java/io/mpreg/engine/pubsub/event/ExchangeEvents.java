@@ -25,21 +25,21 @@ public final class ExchangeEvents {
     private static final long NANOS_PER_MILLI = 1_000_000;
     public final DropLedger drops;
     public final DropSweep sweep;
-    final SharedDeliveryRuns told = new SharedDeliveryRuns();
-    public final SubscriptionEvents notices;
+    final SharedDeliveryRuns sharedRuns = new SharedDeliveryRuns();
+    public final SubscriptionEvents controlEvents;
     public final SequencedCounter published = new SequencedCounter();
 
     public final LongAdder delivered = new LongAdder();
     public final LongAdder failed = new LongAdder();
     public final LongAdder unreadable = new LongAdder();
 
-    /** Messages that a durable name has in memory only, because its store did not take them. */
+    /** Messages that a persistent name holds only in memory, because its store refused them. */
     public final LongAdder unsaved = new LongAdder();
 
-    /** Paces the alerts about slow consumers. */
+    /** Limits alerts about slow consumers. */
     private final RateLimit alerts;
 
-    /** Paces the warnings about listeners that throw and executors that refuse. */
+    /** Limits warnings about failing listeners, executors and stores. */
     public final RateLimit warnings;
 
     final Monitor monitor;
@@ -49,10 +49,10 @@ public final class ExchangeEvents {
             PubSubSettings settings,
             Platform platform,
             Monitor monitor,
-            SubscriptionEvents notices) {
+            SubscriptionEvents controlEvents) {
         this.monitor = monitor;
         this.clock = platform.clock();
-        this.notices = notices;
+        this.controlEvents = controlEvents;
         this.drops = new DropLedger(settings.dropLedger(), clock);
         this.sweep = new DropSweep(platform);
         this.alerts = new RateLimit(Duration.ofSeconds(1), clock);
@@ -61,15 +61,15 @@ public final class ExchangeEvents {
     }
 
     /**
-     * Tells the ledger, the monitor and, now and then, whoever listens to alerts of messages that a
-     * subscription did not get; one at least.
+     * Reports a non-empty run of drops to the ledger and the monitor, and raises a rate-limited
+     * alert.
      *
-     * @param owner tells whose they were
+     * @param owner supplies the subscription's owner
      */
     public void dropped(DropRun drops, Supplier<SubscriptionOwner> owner) {
         long all = this.drops.add(drops, owner);
         if (drops.reason().isSlowness() && alerts.allows()) {
-            notices.slow(drops, all, owner.get());
+            controlEvents.slow(drops, all, owner.get());
         }
         EventRun events = drops.events();
         long place = monitor.reserve(MpregSystem.PUBSUB, events.capacity());
@@ -89,7 +89,7 @@ public final class ExchangeEvents {
                 DeliveryRecorder.TYPE, message, latency(message, now, replayed), true, details);
     }
 
-    /** How long a message took until now, in nanoseconds. */
+    /** Returns the latency of a message in nanoseconds; 0 for a replayed one. */
     static long latency(UnifiedMessage message, long now, boolean replayed) {
         return replayed ? 0 : Math.max(1, (now - message.timestamp()) * NANOS_PER_MILLI);
     }
@@ -112,7 +112,9 @@ public final class ExchangeEvents {
                 details);
     }
 
-    /* The header, or the id itself, whose text is made only when somebody reads it. */
+    /*
+     * Returns the correlation header, or else the message id, which is formatted only on demand.
+     */
     public static Object correlation(UnifiedMessage message) {
         String given = message.headers().values().get(Headers.CORRELATION_ID);
         return given != null ? given : message.id();

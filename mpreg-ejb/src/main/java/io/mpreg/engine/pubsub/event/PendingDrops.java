@@ -7,19 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one subscription lost and nobody was told of yet. A subscriber that never reads loses as
- * many messages as are published. So the first one is told of at once, and those that follow when
- * there are many, or when the {@link DropSweep} comes by a moment later.
+ * The unreported drops of one subscription. A subscriber that never reads drops every message, so
+ * reports are batched. The first drop is reported immediately, and later ones when a run is full or
+ * at the next {@link DropSweep}.
  *
- * <p><b>Threads.</b> What is lost is added under the lock of the subscriber, and told of without
- * it, after the turn in which it was lost.
+ * <p><b>Threads.</b> Drops are added under the subscriber's lock, and reported outside both that
+ * lock and the sequencer lock.
  */
 public final class PendingDrops implements Runnable {
 
-    /** How many messages are told of at once. */
     private static final int MAX_RUN = 64;
 
-    /** How many runs wait for whoever was asked to tell of them, before somebody else is. */
+    /** Runs that may wait for a requested report before another thread is asked to report. */
     private static final int MAX_UNREPORTED_RUNS = 16;
 
     private final ExchangeEvents events;
@@ -34,9 +33,7 @@ public final class PendingDrops implements Runnable {
     private boolean swept;
     private boolean droppedSinceSweep;
 
-    /**
-     * @param lock the lock of the subscriber
-     */
+    /** Creates an empty list that is guarded by the subscriber's lock. */
     public PendingDrops(ExchangeEvents events, Source subscriber, Object lock) {
         this.events = events;
         this.subscriber = subscriber;
@@ -44,9 +41,9 @@ public final class PendingDrops implements Runnable {
     }
 
     /**
-     * Notes that a message is lost.
+     * Records a drop.
      *
-     * @return whether the caller has to see to it that this runs, after its turn
+     * @return whether the caller must call {@link #run} after releasing its locks
      */
     public boolean add(UnifiedMessage message, DropReason reason) {
         droppedSinceSweep = true;
@@ -57,9 +54,9 @@ public final class PendingDrops implements Runnable {
         to.add(message);
         boolean due = !swept || to.size() == MAX_RUN || reason == DropReason.DISCONNECTED;
         swept = true;
-        boolean ask = reportRequested ? runs.size() > MAX_UNREPORTED_RUNS : due;
-        reportRequested |= ask;
-        return ask;
+        boolean report = reportRequested ? runs.size() > MAX_UNREPORTED_RUNS : due;
+        reportRequested |= report;
+        return report;
     }
 
     private DropRun begin(DropReason reason, @Nullable DropRun before) {
@@ -73,32 +70,32 @@ public final class PendingDrops implements Runnable {
         return begun;
     }
 
-    /** Tells of what was lost. */
+    /** Reports the recorded drops. */
     @Override
     public void run() {
-        List<DropRun> told;
+        List<DropRun> taken;
         synchronized (lock) {
-            told = take();
+            taken = take();
         }
         events.sweep.add(this);
-        report(told);
+        report(taken);
     }
 
     /**
-     * Tells of what was lost since the last time.
+     * Reports the recorded drops.
      *
-     * @return whether something was
+     * @return whether any message was dropped since the last sweep
      */
     boolean sweep() {
-        List<DropRun> told;
+        List<DropRun> taken;
         boolean some;
         synchronized (lock) {
-            told = take();
+            taken = take();
             some = droppedSinceSweep;
             droppedSinceSweep = false;
             swept = some;
         }
-        report(told);
+        report(taken);
         return some;
     }
 
@@ -109,8 +106,8 @@ public final class PendingDrops implements Runnable {
         return taken;
     }
 
-    private void report(List<DropRun> told) {
-        for (DropRun run : told) {
+    private void report(List<DropRun> taken) {
+        for (DropRun run : taken) {
             events.dropped(run, subscriber::owner);
             subscriber.onDropped(run);
         }

@@ -8,16 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the monitor of publications, which somebody else counts: those that follow each other while
- * nothing else happens go into one run.
+ * Records publications in the monitor, without counting them. Consecutive publications with no
+ * other event in between share one run.
  *
- * <p><b>Threads.</b> Used in turns of the {@link io.mpreg.engine.pubsub.backlog.Sequencer} only.
+ * <p><b>Threads.</b> Guarded by the sequencer lock.
  */
 public final class PublicationRecorder {
 
     private static final int MAX_RUN = 64;
 
-    /** How many places may be taken behind a run that is still used. */
+    /** Event positions that may be reserved after a run that is still being filled. */
     private static final int MAX_DISTANCE = 512;
 
     private static final String TYPE = "message.published";
@@ -32,9 +32,9 @@ public final class PublicationRecorder {
     }
 
     /**
-     * Notes that a message is about to be dispatched.
+     * Records a message that is about to be dispatched.
      *
-     * @param fresh whether its id was made just now
+     * @param fresh whether the node has just generated its id
      */
     public void add(UnifiedMessage message, long now, boolean fresh) {
         if (!monitor.watches(MpregSystem.PUBSUB)) {
@@ -54,16 +54,16 @@ public final class PublicationRecorder {
     }
 
     /*
-     * A place of a run stands for what happens now only as long as nobody took one behind it: else
-     * an answer might stand before its question. Of a message whose id is new and which is tied to
-     * nothing else, nothing was noted before: its publication may stand anywhere.
+     * A run can take an event only while no later position is reserved; otherwise an effect
+     * might precede its cause. A message with a new id and no correlation has no earlier events,
+     * so any position will do.
      */
     private boolean fits(boolean alone) {
         long since = monitor.since(end);
-        return since == 0 || alone && since < MAX_DISTANCE;
+        return since == 0 || (alone && since < MAX_DISTANCE);
     }
 
-    /* A run that ended early is followed by one that is as long as that one became. */
+    /* A run that ended early sets the length of the next one. */
     private @Nullable EventRun next(long now, boolean alone) {
         EventRun last = run;
         if (last != null) {

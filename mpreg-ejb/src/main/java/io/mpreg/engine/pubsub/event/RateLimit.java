@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Lets something happen once in a time.
+ * Allows an action at most once per interval.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */

@@ -8,17 +8,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries that the monitor was told of last. What one turn brings goes to many subscriptions
- * alike as a rule, so their runs of events share what is the same in them.
+ * Remembers the last run of delivery events. Many subscriptions usually get the same batch, so
+ * their runs can share its data.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; those that deliver different messages
- * at a time share nothing.
+ * <p><b>Threads.</b> Safe for use by any number of threads; concurrent deliveries of different
+ * messages simply share nothing.
  */
 final class SharedDeliveryRuns {
 
     private volatile @Nullable EventRun last;
 
-    /** The deliveries of some messages of a batch, none of them replayed, at a time. */
+    /** Returns the delivery events for a range of live messages in a batch. */
     EventRun run(MessageBatch batch, int from, int count, long now, Map<String, String> details) {
         EventRun before = last;
         if (before != null && isSame(before, batch, from, count, now)) {

@@ -24,9 +24,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells the control plane about subscriptions: {@code mpreg.pubsub.subscription.{id}.created},
- * {@code deleted} and {@code failed}; and, as an alert, about those that are too slow. Nothing is
- * built unless somebody listens.
+ * Publishes the control events {@code mpreg.pubsub.subscription.{id}.created}, {@code deleted} and
+ * {@code failed}, and the slow-consumer alert. An event is built only if it has a receiver.
  */
 public final class SubscriptionEvents {
 
@@ -49,23 +48,23 @@ public final class SubscriptionEvents {
     }
 
     /**
-     * A subscription is in place.
+     * Announces a new subscription.
      *
-     * @param user whose it is; empty for nobody
+     * @param user the subscription's user; empty for none
      */
     public void created(String id, SubscriptionTerms terms, String user) {
         lifecycle(id, terms, user, "created");
     }
 
-    /** A subscription has ended. */
+    /** Announces the end of a subscription. */
     public void deleted(String id, SubscriptionTerms terms, String user) {
         lifecycle(id, terms, user, "deleted");
     }
 
-    /** A message that was not delivered because its payload could not be converted. */
+    /** Announces a message that was not delivered because its payload could not be converted. */
     public void failed(String id, String user, UnifiedMessage message, String code, String reason) {
         if (message.topic().isControl()) {
-            // A notice about a notice would have no end.
+            // An event about an event could loop forever.
             return;
         }
         TopicName topic = topic(id, "failed");
@@ -80,7 +79,7 @@ public final class SubscriptionEvents {
         }
     }
 
-    /** An alert that a subscriber loses messages because it is slower than the publishers. */
+    /** Raises the alert that a slow subscriber loses messages. */
     void slow(DropRun drops, long dropped, SubscriptionOwner owner) {
         Event first = drops.first();
         TopicName topic = first.topic();

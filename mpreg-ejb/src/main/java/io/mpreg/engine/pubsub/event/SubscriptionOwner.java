@@ -6,19 +6,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The one to whom a subscription belongs, for operators: an id alone says nothing, since each
- * client counts its own.
+ * The owner of a subscription, for operators. An id alone is ambiguous, because each client has its
+ * own ids.
  *
- * @param client the application, or what a remote client calls itself; empty if it has no name
- * @param user the authenticated user; empty for nobody
- * @param address where a remote client is; empty for others
+ * @param client the name of the application or remote client; empty if it has none
+ * @param user the authenticated user; empty for none
+ * @param address the address of a remote client; otherwise empty
  */
 public record SubscriptionOwner(String client, String user, String address) {
 
-    /** Nobody: a group, or a durable name without a subscriber. */
+    /** The owner of a group, or of a durable name without a listener. */
     public static final SubscriptionOwner NOBODY = new SubscriptionOwner("", "", "");
 
-    /** How callers over a WebSocket are called, before their address. */
+    /** Prefix of the address in the name of a WebSocket caller. */
     private static final String SOCKET = "ws ";
 
     public static SubscriptionOwner of(Caller caller, String client) {
@@ -34,7 +34,7 @@ public record SubscriptionOwner(String client, String user, String address) {
                 remote ? address : "");
     }
 
-    /** What is known, by name. */
+    /** Returns the non-empty components by name. */
     Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("client", client);
@@ -44,7 +44,9 @@ public record SubscriptionOwner(String client, String user, String address) {
         return facts;
     }
 
-    /** The same for a log, such as {@code (client 'desk', user 'ann', address '10.0.0.5:5123')}. */
+    /**
+     * Returns text for a log, such as {@code (client 'desk', user 'ann', address '10.0.0.5:5123')}.
+     */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

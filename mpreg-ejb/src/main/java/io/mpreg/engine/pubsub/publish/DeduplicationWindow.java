@@ -10,26 +10,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The publications that were promised to be one message for each receiver, by their ids: for a
- * window of time, and at most {@value #MAX_IDS} of them, the oldest forgotten first.
+ * The ids of recent EXACTLY_ONCE publications. Ids expire after the window; beyond {@value
+ * #MAX_IDS} ids the oldest are evicted.
  *
- * <p><b>Threads.</b> Guarded by the turn of the {@link io.mpreg.engine.pubsub.backlog.Sequencer}.
+ * <p><b>Threads.</b> Guarded by the sequencer lock.
  */
 final class DeduplicationWindow {
 
     static final int MAX_IDS = 100_000;
 
-    /** What became of the first message with an id. */
+    /** The result of the first publication with an id. */
     static final class First {
         final int matched;
         private final long end;
 
-        /** Who keeps it, as of the last time that it was published. */
-        StorageOutcomes keeping;
+        /** The outcomes of the latest publication with the id. */
+        StorageOutcomes outcomes;
 
-        private First(int matched, StorageOutcomes keeping, long end) {
+        private First(int matched, StorageOutcomes outcomes, long end) {
             this.matched = matched;
-            this.keeping = keeping;
+            this.outcomes = outcomes;
             this.end = end;
         }
     }
@@ -43,17 +43,17 @@ final class DeduplicationWindow {
         this.clock = clock;
     }
 
-    /** The first message with that id; null if there is none that is remembered. */
+    /** Returns the first publication with an id; null if none is in the window. */
     @Nullable First find(Ulid id) {
         First first = firsts.get(id);
         return first == null || clock.nanos() - first.end >= 0 ? null : first;
     }
 
     /** Remembers the first message with an id. */
-    void add(Ulid id, int matched, StorageOutcomes keeping) {
+    void add(Ulid id, int matched, StorageOutcomes outcomes) {
         long now = clock.nanos();
         firsts.remove(id);
-        firsts.put(id, new First(matched, keeping, now + window));
+        firsts.put(id, new First(matched, outcomes, now + window));
         Iterator<First> oldest = firsts.values().iterator();
         while (oldest.hasNext()) {
             if (oldest.next().end - now > 0 && firsts.size() <= MAX_IDS) {

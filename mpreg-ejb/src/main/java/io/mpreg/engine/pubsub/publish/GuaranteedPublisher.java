@@ -25,48 +25,48 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Publications with a guarantee beyond the moment: they reach those who listen like all others, and
- * also every queue that is bound to the topic and every persistent durable name. They are confirmed
- * when all of these have them on stable storage.
+ * Publishes messages with a guarantee of AT_LEAST_ONCE or above. They reach the subscribers, every
+ * queue that is bound to the topic and every persistent durable name. They are confirmed when those
+ * queues and names have them on stable storage.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class GuaranteedPublisher {
 
-    private final ExchangeContext hub;
-    private final Publisher publishing;
+    private final ExchangeContext shared;
+    private final Publisher publisher;
 
-    public GuaranteedPublisher(ExchangeContext hub, Publisher publishing) {
-        this.hub = hub;
-        this.publishing = publishing;
+    public GuaranteedPublisher(ExchangeContext shared, Publisher publisher) {
+        this.shared = shared;
+        this.publisher = publisher;
     }
 
     /**
      * Publishes a message.
      *
-     * @param queues the queues of the node for the publisher; empty if it has none
-     * @param waits whether the calling thread will only wait for the outcome
-     * @return completes on the thread that learned of the last one
+     * @param queues the publisher's queue client; empty if the node has no queues
+     * @param waits whether the calling thread will block for the outcome
+     * @return a future that completes on the thread of the last outcome
      */
     public CompletableFuture<PublishReceipt> publish(
             ClientContext context, Optional<QueueClient> queues, Publication given, boolean waits) {
-        UnifiedMessage message = publishing.message(context, given);
+        UnifiedMessage message = publisher.message(context, given);
         Publication publication = given.payload(message.payload()).headers(message.headers());
-        StorageOutcomes keeping = new StorageOutcomes();
+        StorageOutcomes outcomes = new StorageOutcomes();
         int matched;
         try {
-            // Before its turn, since a store may have to make room.
-            publishing.recipients(message).forEach(taker -> taker.save(message, keeping));
-            matched = publishing.publish(context, message, waits, keeping);
+            // Write outside the sequencer lock, because the store may wait for room.
+            publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
+            matched = publisher.publish(context, message, waits, outcomes);
         } finally {
-            keeping.discard();
+            outcomes.discard();
         }
         if (queues.isPresent()) {
-            send(queues.get(), publication, message, waits, keeping);
+            send(queues.get(), publication, message, waits, outcomes);
         }
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
-        return keeping.settled().thenApply(all -> keeping.receipt(publication, plain));
+        return outcomes.settled().thenApply(all -> outcomes.receipt(publication, plain));
     }
 
     private void send(
@@ -74,7 +74,7 @@ public final class GuaranteedPublisher {
             Publication publication,
             UnifiedMessage message,
             boolean waits,
-            StorageOutcomes keeping) {
+            StorageOutcomes outcomes) {
         List<String> names = List.copyOf(bound(message));
         if (names.isEmpty()) {
             return;
@@ -82,9 +82,9 @@ public final class GuaranteedPublisher {
         QueueMessage copy = copy(publication, message.id());
         for (int i = 0; i < names.size(); i++) {
             String queue = names.get(i);
-            // Who waits does the writing for all of them.
+            // A blocking publisher writes the journal for all queues with its last send.
             boolean last = waits && i == names.size() - 1;
-            keeping.sending(
+            outcomes.sending(
                     queue,
                     last
                             ? sent(() -> queues.send(queue, copy))
@@ -100,10 +100,10 @@ public final class GuaranteedPublisher {
         }
     }
 
-    /** The queues whose bindings fit a topic. */
+    /** Returns the names of the queues whose bindings match. */
     private Set<String> bound(UnifiedMessage message) {
         Set<String> names = new LinkedHashSet<>();
-        for (Target target : hub.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
+        for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
             if (interest.kind() == InterestKind.QUEUE_BINDING && interest.reach().isLocal()) {
                 names.add(interest.id());

@@ -10,77 +10,78 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Makes room when the messages that wait for subscribers do not fit into the memory of the node:
- * first the backlog goes; then those who have the most waiting give some up. Persistent names leave
- * it to their store, all others drop it as their policy says.
+ * Frees memory when pending messages exceed the node's budget. The backlog shrinks first, then the
+ * largest buffers. Persistent names spill payloads to their store, and other subscribers drop
+ * messages by their policy.
  *
- * <p>It runs before a message is dispatched, so that a subscriber loses what is old rather than
- * what comes, and one with little waiting loses nothing for those with much.
+ * <p>This happens before a dispatch, so a subscriber loses pending messages rather than the
+ * arriving one, and small buffers do not suffer for large ones.
  *
- * <p><b>Threads.</b> Guarded by the turn of the {@link io.mpreg.engine.pubsub.backlog.Sequencer}.
+ * <p><b>Threads.</b> Guarded by the sequencer lock.
  */
 public final class MemoryPressure {
 
-    /** What a subscriber keeps in any case, but for single messages that are larger. */
+    /** Size below which a buffer is never reduced. */
     private static final long MIN_BYTES = 16 << 10;
 
-    /** The share of the memory that is freed at once. */
+    /** A shortage frees an extra share: the budget divided by this. */
     private static final int FREE_DIVISOR = 50;
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Backlog backlog;
     private final Supplier<Stream<Subscriber>> subscribers;
 
     public MemoryPressure(
-            ExchangeContext hub, Backlog backlog, Supplier<Stream<Subscriber>> subscribers) {
-        this.hub = hub;
+            ExchangeContext shared, Backlog backlog, Supplier<Stream<Subscriber>> subscribers) {
+        this.shared = shared;
         this.backlog = backlog;
         this.subscribers = subscribers;
     }
 
-    /** Looks whether there is room, now and then, before a message is brought to subscribers. */
+    /** Checks the budget before a dispatch, once per booking step. */
     void before(UnifiedMessage message) {
-        if (hub.holdings.isDue(message)) {
+        if (shared.bufferMemory.isDue(message)) {
             makeRoom();
         }
     }
 
     /** Makes room for a message that must not be dropped, or refuses it. */
     void admit(UnifiedMessage message) {
-        if (!hub.holdings.admits(message)) {
+        if (!shared.bufferMemory.admits(message)) {
             makeRoom();
             backlog.free(MessageWeight.of(message));
-            if (!hub.holdings.admits(message)) {
+            if (!shared.bufferMemory.admits(message)) {
                 shed(MessageWeight.of(message));
-                hub.holdings.settle();
+                shared.bufferMemory.settle();
             }
-            if (!hub.holdings.admits(message)) {
-                throw hub.holdings.refusal();
+            if (!shared.bufferMemory.admits(message)) {
+                throw shared.bufferMemory.refusal();
             }
         }
     }
 
     private void makeRoom() {
-        long lacking = hub.holdings.settle();
+        long lacking = shared.bufferMemory.settle();
         if (lacking == 0) {
             return;
         }
         backlog.free(lacking);
-        lacking = hub.holdings.settle();
+        lacking = shared.bufferMemory.settle();
         if (lacking > 0) {
             shed(lacking);
-            hub.holdings.settleAnyway();
+            shared.bufferMemory.settleAnyway();
         }
     }
 
     private void shed(long lacking) {
-        long aim = hub.holdings.bytes() - lacking - hub.holdings.limit() / FREE_DIVISOR;
+        long aim =
+                shared.bufferMemory.bytes() - lacking - shared.bufferMemory.limit() / FREE_DIVISOR;
         List<Subscriber> all = subscribers.get().filter(one -> one.bytes() > MIN_BYTES).toList();
-        long most = all.stream().mapToLong(Subscriber::bytes).max().orElse(0);
-        while (hub.holdings.bytes() > aim && most > MIN_BYTES) {
-            most = Math.max(MIN_BYTES, most / 2);
+        long max = all.stream().mapToLong(Subscriber::bytes).max().orElse(0);
+        while (shared.bufferMemory.bytes() > aim && max > MIN_BYTES) {
+            max = Math.max(MIN_BYTES, max / 2);
             for (Subscriber one : all) {
-                one.shed(most);
+                one.shed(max);
             }
         }
     }

@@ -33,85 +33,85 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes messages of publications, keeps them and brings them to everyone they reach.
+ * Turns publications into messages, adds them to the backlog and dispatches them to their
+ * receivers.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class Publisher {
 
-    /** There is no burst. */
     private static final long NO_BURST = Long.MIN_VALUE;
 
-    private final ExchangeContext hub;
+    private final ExchangeContext shared;
     private final Backlog backlog;
-    private final MemoryPressure relief;
+    private final MemoryPressure memoryPressure;
     private final Provenance provenance;
     private final TopicNameCache topics = new TopicNameCache();
     private final PublicationRecorder publications;
 
-    /** Guarded by the turn. */
+    /** Guarded by the sequencer lock. */
     private final DeduplicationWindow deduplication;
 
-    /** Guarded by the turn. */
+    /** Guarded by the sequencer lock. */
     private final UlidRun ids;
 
-    /** The time of the burst under way; guarded by the turn. */
+    /** The timestamp of the current burst; guarded by the sequencer lock. */
     private long burstMillis = NO_BURST;
 
-    public Publisher(ExchangeContext hub, Backlog backlog, MemoryPressure relief) {
-        this.hub = hub;
+    public Publisher(ExchangeContext shared, Backlog backlog, MemoryPressure memoryPressure) {
+        this.shared = shared;
         this.backlog = backlog;
-        this.relief = relief;
-        this.publications = new PublicationRecorder(hub.monitor);
-        this.ids = new UlidRun(hub.ulids);
+        this.memoryPressure = memoryPressure;
+        this.publications = new PublicationRecorder(shared.monitor);
+        this.ids = new UlidRun(shared.ulids);
         this.deduplication =
-                new DeduplicationWindow(hub.settings.dedupeWindow(), hub.platform.clock());
-        this.provenance = Provenance.local(MpregSystem.PUBSUB, hub.node.cluster());
+                new DeduplicationWindow(shared.settings.dedupeWindow(), shared.platform.clock());
+        this.provenance = Provenance.local(MpregSystem.PUBSUB, shared.node.cluster());
     }
 
-    /** Begins a burst, in which what the calling thread publishes has one time. */
+    /** Begins a burst, in which the calling thread's publications share one timestamp. */
     public void begin() {
-        hub.sequencer.lock();
-        burstMillis = hub.platform.clock().millis();
+        shared.sequencer.lock();
+        burstMillis = shared.platform.clock().millis();
     }
 
     /** Ends the burst of the calling thread. */
     public void end() {
         burstMillis = NO_BURST;
-        hub.sequencer.unlock();
+        shared.sequencer.unlock();
     }
 
-    /** Publishes a message that nobody has to keep. */
+    /** Publishes a FIRE_AND_FORGET message. */
     public PublishReceipt publish(ClientContext context, Publication publication, boolean mayWait) {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
         Headers headers = Correlation.onto(publication.headers());
         Ulid given = publication.messageId().orElse(null);
-        boolean patient = mayBlock(context, mayWait);
+        boolean blocking = mayBlock(context, mayWait);
         UnifiedMessage message;
         int matched;
-        List<BlockedOffers.Offer> debts = List.of();
-        hub.sequencer.lock();
+        List<BlockedOffers.Offer> blocked = List.of();
+        shared.sequencer.lock();
         try {
-            long now = burstMillis == NO_BURST ? hub.platform.clock().millis() : burstMillis;
+            long now = burstMillis == NO_BURST ? shared.platform.clock().millis() : burstMillis;
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
-            matched = sequence(message, now, patient, given == null);
-            debts = hub.sequencer.isOutermost() ? hub.owed.take() : debts;
+            matched = sequence(message, now, blocking, given == null);
+            blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
-            hub.sequencer.unlock();
+            shared.sequencer.unlock();
         }
-        debts.forEach(BlockedOffers.Offer::complete);
+        blocked.forEach(BlockedOffers.Offer::complete);
         return new PublishReceipt(message.id(), headers.correlationId(), matched);
     }
 
-    /* Publishers wait for nobody on behalf of a connection. */
+    /* A remote publisher never waits for a subscriber. */
     private static boolean mayBlock(ClientContext context, boolean mayWait) {
         return mayWait && context.caller().origin() != Caller.Origin.REMOTE;
     }
 
     private TopicName admitted(ClientContext context, Publication publication) {
-        hub.checkOpen();
+        shared.checkOpen();
         TopicName topic = topics.of(publication.topic());
         context.gate().admitPublish(context.caller(), topic);
         context.gate().admitHeaders(context.caller(), publication.headers());
@@ -139,76 +139,75 @@ public final class Publisher {
                 deadline(publication, now));
     }
 
-    /** The message of a publication that is to be kept. */
+    /** Validates a guaranteed publication and builds its message. */
     UnifiedMessage message(ClientContext context, Publication publication) {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
         return message(
-                publication.messageId().orElseGet(hub.ulids::next),
+                publication.messageId().orElseGet(shared.ulids::next),
                 topic,
                 publication,
                 payload,
                 Correlation.onto(publication.headers()),
-                hub.platform.clock().millis());
+                shared.platform.clock().millis());
     }
 
     /**
-     * Brings a message that is to be kept to everyone it reaches, unless it is a duplicate: then to
-     * those who refused it.
+     * Dispatches a guaranteed message. A duplicate goes only to the names that refused it earlier.
      *
      * @param mayWait whether the calling thread may wait for subscribers
-     * @param keeping learns who keeps it
-     * @return how many subscriptions and remote links it was handed to
+     * @param outcomes collects the outcomes
+     * @return the number of subscriptions and remote links that matched
      */
     int publish(
             ClientContext context,
             UnifiedMessage message,
             boolean mayWait,
-            StorageOutcomes keeping) {
+            StorageOutcomes outcomes) {
         int matched;
-        List<BlockedOffers.Offer> debts = List.of();
-        hub.sequencer.lock();
-        StorageOutcomes before = hub.keeping();
-        hub.keeping(keeping);
+        List<BlockedOffers.Offer> blocked = List.of();
+        shared.sequencer.lock();
+        StorageOutcomes before = shared.outcomes();
+        shared.outcomes(outcomes);
         try {
             boolean exact = message.guarantee() == Guarantee.EXACTLY_ONCE;
             DeduplicationWindow.First first = exact ? deduplication.find(message.id()) : null;
             if (first == null) {
                 matched = sequence(message, message.timestamp(), mayBlock(context, mayWait), false);
                 if (exact) {
-                    deduplication.add(message.id(), matched, keeping);
+                    deduplication.add(message.id(), matched, outcomes);
                 }
             } else {
                 matched = first.matched;
-                keeping.repeat(first.keeping, subscriber -> subscriber.accept(message));
-                first.keeping = keeping;
+                outcomes.repeat(first.outcomes, subscriber -> subscriber.accept(message));
+                first.outcomes = outcomes;
             }
-            debts = hub.sequencer.isOutermost() ? hub.owed.take() : debts;
+            blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
-            hub.keeping(before);
-            hub.sequencer.unlock();
+            shared.outcomes(before);
+            shared.sequencer.unlock();
         }
-        debts.forEach(BlockedOffers.Offer::complete);
+        blocked.forEach(BlockedOffers.Offer::complete);
         return matched;
     }
 
     /**
-     * The durable names that are to take a message which is about to be published: those that
-     * match, or if it is a duplicate, those that refused it.
+     * Returns the subscribers that may have to store a message: the matching ones or, for a
+     * duplicate, those that refused it earlier.
      */
     List<Subscriber> recipients(UnifiedMessage message) {
         List<Subscriber> all = new ArrayList<>();
-        hub.sequencer.exclusively(
+        shared.sequencer.exclusively(
                 () -> {
-                    relief.admit(message);
+                    memoryPressure.admit(message);
                     boolean exact = message.guarantee() == Guarantee.EXACTLY_ONCE;
                     DeduplicationWindow.First first =
                             exact ? deduplication.find(message.id()) : null;
                     if (first != null) {
-                        all.addAll(first.keeping.refusing());
+                        all.addAll(first.outcomes.refusing());
                         return;
                     }
-                    for (Target target : hub.router.route(message).targets()) {
+                    for (Target target : shared.router.route(message).targets()) {
                         if (target.interest() instanceof Subscriber one && one.wants(message)) {
                             all.add(one);
                         }
@@ -224,10 +223,10 @@ public final class Publisher {
                 : Deadlines.after(now, life.get());
     }
 
-    /* What has no meaning is refused, so that nobody relies on it. */
+    /* Refuses options that would have no effect. */
     private static void check(Publication publication) {
         int acks = publication.requiredAcks();
-        if (acks < 1 || acks > 1 && publication.guarantee() != Guarantee.QUORUM) {
+        if (acks < 1 || (acks > 1 && publication.guarantee() != Guarantee.QUORUM)) {
             throw MpregRequestException.field(
                     "requiredAcks",
                     acks < 1
@@ -237,30 +236,30 @@ public final class Publisher {
         Optional<Duration> life = publication.timeToLive();
         if (life.isPresent() && !life.get().isZero() && Deadlines.millis(life.get()) < 1) {
             throw MpregRequestException.field(
-                    "ttlMs", "it must be at least 1 ms, or 0 for no end, was " + life.get());
+                    "ttlMs", "it must be at least 1 ms, or 0 for no expiry, was " + life.get());
         }
     }
 
-    /* In the turn of the message. */
-    private int sequence(UnifiedMessage message, long now, boolean patient, boolean fresh) {
-        relief.before(message);
-        hub.events.published.add(1);
+    /* Needs the sequencer lock. */
+    private int sequence(UnifiedMessage message, long now, boolean blocking, boolean fresh) {
+        memoryPressure.before(message);
+        shared.events.published.add(1);
         publications.add(message, now, fresh);
         if (!backlog.isOff()) {
             backlog.add(message, now);
         }
-        // Nobody waits within somebody else's turn.
-        boolean before = hub.owed.mayBlock(patient && hub.sequencer.isOutermost());
+        // A nested publication must not wait, because the outer one still holds the lock.
+        boolean before = shared.blockedOffers.mayBlock(blocking && shared.sequencer.isOutermost());
         try {
             return dispatch(message);
         } finally {
-            hub.owed.mayBlock(before);
+            shared.blockedOffers.mayBlock(before);
         }
     }
 
     private int dispatch(UnifiedMessage message) {
         int matched = 0;
-        List<Target> targets = hub.router.dispatch(message).targets();
+        List<Target> targets = shared.router.dispatch(message).targets();
         for (int i = 0; i < targets.size(); i++) {
             matched += counts(targets.get(i), message) ? 1 : 0;
         }
@@ -276,6 +275,6 @@ public final class Publisher {
             return group.wants(message);
         }
         return interest.kind() == InterestKind.SUBSCRIPTION
-                || !target.node().equals(hub.node.node());
+                || !target.node().equals(shared.node.node());
     }
 }

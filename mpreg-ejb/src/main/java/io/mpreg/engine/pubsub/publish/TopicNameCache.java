@@ -5,10 +5,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that were published to lately, so that their names need not be checked each time.
+ * Caches recently used topic names, so that they are not validated for each publication.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Two topics may fall on one place; then
- * they take turns.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Topics that share a slot evict each
+ * other.
  */
 final class TopicNameCache {
 
@@ -22,14 +22,14 @@ final class TopicNameCache {
 
     TopicName of(String text) {
         int hash = text.hashCode();
-        int place = (hash ^ hash >>> 16) & SLOTS - 1;
-        TopicName known = names.getPlain(place);
+        int slot = (hash ^ hash >>> 16) & SLOTS - 1;
+        TopicName known = names.getPlain(slot);
         if (known != null && known.value().equals(text)) {
             return known;
         }
         TopicName checked = TopicName.of(text);
         if (text.length() <= MAX_LENGTH) {
-            names.setRelease(place, checked);
+            names.setRelease(slot, checked);
         }
         return checked;
     }

@@ -6,27 +6,30 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.topic.MessageListener;
 
 /**
- * A listener of the node's own, which takes messages as they travel, as many at once as there are,
- * so that it can send them on together.
+ * A listener inside the node that takes undecoded messages in batches, so that it can forward them
+ * together.
  *
- * <p><b>Threads.</b> As a listener: one call at a time.
+ * <p><b>Threads.</b> One call at a time, as for any listener.
  */
 public interface BatchedListener extends MessageListener<Payload> {
 
-    /** Takes messages, in order; the batch is theirs only until this returns. */
+    /** Handles messages in order. The batch is valid only until this returns. */
     void onMessages(MessageBatch batch);
 
-    /** Whether messages may come on the thread that publishes, because that one gathers them. */
+    /**
+     * Returns whether the calling thread may deliver messages itself, because it gathers its
+     * output.
+     */
     default boolean isPrompt() {
         return false;
     }
 
-    /** What the client that listens calls itself; empty if it has no name. */
+    /** Returns the name of the listening client; empty if it has none. */
     default String client() {
         return "";
     }
 
-    /** The node has ended the subscription; nothing comes after this. */
+    /** Handles the end of the subscription by the node. No message follows. */
     default void ended(MpregException why) {}
 
     /** Not called: messages come as {@link #onMessages batches}. */

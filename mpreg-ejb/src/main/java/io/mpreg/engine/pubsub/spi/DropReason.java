@@ -1,23 +1,23 @@
 package io.mpreg.engine.pubsub.spi;
 
-/** Why a message did not reach a subscriber. */
+/** The reason why a message did not reach a subscriber. */
 public enum DropReason {
-    /** The buffer was full, and the oldest message in it went. */
+    /** The buffer was full, and this was its oldest message. */
     OLDEST("its listener is slower than the publishers"),
-    /** The buffer was full, and the arriving message went. */
+    /** The buffer was full when this message arrived. */
     NEWEST("its listener is slower than the publishers"),
-    /** A later message with the same key took its place. */
-    COALESCED("a later message with the same key took its place"),
-    /** The publisher waited in vain for room. */
+    /** A later message with the same key replaced it. */
+    COALESCED("a later message with the same key replaced it"),
+    /** The publisher's wait for room timed out. */
     BLOCKED("its listener is slower than the publishers"),
-    /** The buffer was full, and the subscription ended for it. */
+    /** The buffer was full, which ended the subscription. */
     DISCONNECTED("its listener is slower than the publishers"),
-    /** The node was short of memory, and the subscription had much of it. */
-    MEMORY("the node is short of memory, and much of it waits for its listener"),
-    /** A group had nobody left to take it. */
+    /** The node was short of memory, and the subscription used a large share. */
+    MEMORY("the node is short of memory, and this subscription uses a large share"),
+    /** The group had no member left to take it. */
     NO_MEMBER("the group has no member that takes it"),
-    /** It waited longer than it was worth to be delivered. */
-    EXPIRED("it waited longer than it was worth to be delivered");
+    /** Its time to live ran out. */
+    EXPIRED("its time to live ran out");
 
     private final String text;
 
@@ -25,17 +25,17 @@ public enum DropReason {
         this.text = text;
     }
 
-    /** The reason in words, for operators. */
+    /** Returns the reason as text for operators. */
     public String text() {
         return text;
     }
 
-    /** Whether it tells of a subscriber that is slower than the publishers. */
+    /** Returns whether the reason indicates a slow consumer. */
     public boolean isSlowness() {
         return isLoss() && this != NO_MEMBER;
     }
 
-    /** Whether the subscriber misses a message that it would have wanted. */
+    /** Returns whether the subscriber misses a message that it would have wanted. */
     public boolean isLoss() {
         return this != COALESCED && this != EXPIRED;
     }

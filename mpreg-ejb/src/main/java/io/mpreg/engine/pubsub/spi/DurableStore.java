@@ -8,55 +8,54 @@ import io.mpreg.engine.route.UnifiedMessage;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps durable names and the messages that wait for them beyond the process.
+ * Stores durable names and their pending messages across restarts.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. Only {@link #replay}, {@link #define},
- * {@link #close} and what says so may wait.
+ * {@link #close} and methods that say so may block.
  */
 public interface DurableStore extends AutoCloseable {
 
-    /** Keeps nothing: a node with it refuses durable names that are to survive a restart. */
+    /** A store that refuses persistent names. */
     DurableStore NONE = new NoStore();
 
-    /** Presents what was kept when the node stopped; called once, before anything else. */
+    /** Passes the stored names and messages to a visitor. Called once, before any other method. */
     void replay(Visitor found);
 
     /**
-     * Keeps a durable name, or other terms of it.
+     * Stores a durable name, or replaces its spec.
      *
-     * @throws MpregException if that is impossible
+     * @throws MpregException if the store refuses it
      */
     void define(String name, SubscriptionSpec spec);
 
     /**
-     * Keeps a message for a durable name that was defined.
+     * Stores a message for a defined name.
      *
-     * @throws MpregException if that is impossible at present
+     * @throws MpregException if the store cannot take it now
      */
     Ticket append(String name, UnifiedMessage message);
 
     /**
-     * Keeps a message for a durable name that was defined, on stable storage. May wait for room.
+     * Forces a message for a defined name to stable storage. May wait for room.
      *
-     * @param saved completes when it is there, on any thread
-     * @throws MpregException if that is impossible at present
+     * @param saved completes after the force, on any thread
+     * @throws MpregException if the store cannot take it now
      */
     Ticket append(String name, UnifiedMessage message, CompletableFuture<Void> saved);
 
-    /** Lets a durable name go, and all that waits for it. */
+    /** Removes a durable name and its messages. */
     void forget(String name);
 
-    /** Brings what is still in memory to where it is kept. */
+    /** Writes all buffered changes and closes the store. */
     @Override
     void close();
 
     /**
-     * Stands in the place of a payload that only the store has: {@link Ticket#read} gets it.
-     * Compared by identity.
+     * The marker for a payload that must be fetched with {@link Ticket#read}. Compared by identity.
      */
     Payload SPILLED = new Payload("application/octet-stream", new byte[0]);
 
-    /** The payloads that need not be in memory: those that are worth a read. */
+    /** Size from which a payload is worth spilling and reading back. */
     int MIN_SPILL_BYTES = 512;
 
     /** Returns whether the payload of a message is only in the store. */
@@ -65,35 +64,35 @@ public interface DurableStore extends AutoCloseable {
         return message.payload() == SPILLED;
     }
 
-    /** A message that is kept. */
+    /** The handle of a stored message. */
     @FunctionalInterface
     interface Ticket {
 
-        /** Lets it go, soon: after a crash it may be there once more. */
+        /** Removes the message asynchronously; it may reappear after a crash. */
         void release();
 
-        /** How many bytes its payload has in the store; 0 if it cannot be read from there. */
+        /** Returns the size of the stored payload; 0 if it cannot be read back. */
         default int bytes() {
             return 0;
         }
 
         /**
-         * Reads its payload.
+         * Reads the payload.
          *
-         * @throws MpregException if that is impossible
+         * @throws MpregException if it cannot be read
          */
         default Payload read() {
             throw MpregException.of(ErrorCode.STORAGE, "this store reads no single messages");
         }
     }
 
-    /** Takes in what was kept: each name before its messages, and these in their order. */
+    /** Receives the store's contents: each name before its messages, and messages in order. */
     interface Visitor {
 
-        /** A durable name. */
+        /** Receives a durable name. */
         void name(String name, SubscriptionSpec spec);
 
-        /** A message that waits for it. */
+        /** Receives a pending message of a name. */
         void message(String name, UnifiedMessage message, Ticket ticket);
     }
 }

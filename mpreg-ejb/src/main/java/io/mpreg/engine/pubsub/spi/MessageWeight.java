@@ -2,10 +2,10 @@ package io.mpreg.engine.pubsub.spi;
 
 import io.mpreg.engine.route.UnifiedMessage;
 
-/** About how much memory messages take. */
+/** Estimates the heap size of messages. */
 public final class MessageWeight {
 
-    /** What a message takes beside its payload and texts. */
+    /** Size of a message without its payload and strings. */
     private static final int BASE_BYTES = 256;
 
     private static final int HEADER_BYTES = 64;
@@ -13,7 +13,8 @@ public final class MessageWeight {
     private MessageWeight() {}
 
     public static int of(UnifiedMessage message) {
-        long size = BASE_BYTES + message.payload().weight() + message.topic().value().length();
+        long size =
+                (long) BASE_BYTES + message.payload().weight() + message.topic().value().length();
         if (!message.headers().values().isEmpty()) {
             for (var header : message.headers().values().entrySet()) {
                 size += HEADER_BYTES + header.getKey().length() + header.getValue().length();

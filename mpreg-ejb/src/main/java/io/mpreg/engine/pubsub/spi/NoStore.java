@@ -10,7 +10,7 @@ final class NoStore implements DurableStore {
 
     @Override
     public void replay(Visitor found) {
-        // Nothing was kept.
+        // Nothing is stored.
     }
 
     @Override
@@ -30,7 +30,7 @@ final class NoStore implements DurableStore {
 
     @Override
     public void forget(String name) {
-        // Nothing is kept.
+        // Nothing is stored.
     }
 
     @Override

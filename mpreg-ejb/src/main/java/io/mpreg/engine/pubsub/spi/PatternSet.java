@@ -11,8 +11,8 @@ import java.util.Set;
 /**
  * The patterns of one subscription.
  *
- * <p>Topics of the control plane are seen only by patterns that begin with the segment {@code
- * mpreg}: {@code #} is every topic of the applications, {@code mpreg.#} every event of the node.
+ * <p>Control topics match only patterns that begin with the segment {@code mpreg}: {@code #}
+ * matches all application topics, and {@code mpreg.#} all events of the node.
  *
  * <p><b>Threads.</b> Immutable.
  */
@@ -20,15 +20,13 @@ public final class PatternSet {
 
     private static final TopicPattern[] NONE = {};
 
-    /** Most subscriptions have no other one. */
+    /** A separate field, because most subscriptions have only one pattern. */
     private final TopicPattern first;
 
     private final TopicPattern[] more;
     private final TopicPattern[] control;
 
-    /**
-     * @param patterns at least one
-     */
+    /** Creates a set from at least one pattern. */
     public PatternSet(List<TopicPattern> patterns) {
         TopicPattern[] all = patterns.stream().distinct().toArray(TopicPattern[]::new);
         this.first = all[0];
@@ -60,17 +58,17 @@ public final class PatternSet {
         return false;
     }
 
-    /** Whether events of the node may match. */
+    /** Returns whether events of the node may match. */
     public boolean seesControl() {
         return control.length > 0;
     }
 
-    /** Whether a topic that some pattern here matches is one that this subscription may see. */
+    /** Returns whether a topic that the router has matched is visible to this subscription. */
     boolean sees(TopicName topic) {
         return !topic.isControl() || matches(topic);
     }
 
-    /** The one topic that is meant, if there is no wildcard. */
+    /** Returns the topic if the set is a single pattern without wildcards. */
     public Optional<TopicName> literalTopic() {
         return more.length == 0 && first.isLiteral()
                 ? Optional.of(TopicName.of(first.value()))

@@ -7,23 +7,21 @@ import java.util.Objects;
 /**
  * The limits of pub/sub.
  *
- * @param maxSubscriptions how many subscriptions a node takes
- * @param maxPatterns how many patterns one subscription may have
- * @param buffer how many messages wait for one subscriber
- * @param bufferBytes about how many bytes the messages that wait for one subscriber may take
- * @param blockTime how long a publisher waits for a subscriber with the policy BLOCK
- * @param backlogTime how long messages are kept for replay
- * @param backlogMessages how many messages of one topic are kept for replay; 0 for none
- * @param backlogBytes about how many bytes all kept messages may take
- * @param durableMessages how many messages are kept for a durable name while nobody listens
- * @param durableBytes about how many bytes those may take
- * @param durableTime how long a durable name is kept while nobody listens
- * @param durability how safe messages are that are kept for a persistent durable name; with {@link
- *     Durability#MEMORY} there are no such names
- * @param dropLedger how many of the last dropped messages are remembered
- * @param quietTime how long ending a subscription waits for a listener that is at work
- * @param dedupeWindow how long the id of a message is remembered that was promised to come exactly
- *     once
+ * @param maxSubscriptions the maximum number of subscriptions on a node
+ * @param maxPatterns the maximum number of patterns of a subscription
+ * @param buffer the capacity of a subscriber's buffer in messages
+ * @param bufferBytes the approximate capacity of a subscriber's buffer in bytes
+ * @param blockTime the time a publisher waits for a subscriber with the policy BLOCK
+ * @param backlogTime the time that messages are retained for replay
+ * @param backlogMessages the messages retained per topic; 0 for none
+ * @param backlogBytes the approximate size limit of the backlog
+ * @param durableMessages the capacity in messages of a durable name without a listener
+ * @param durableBytes the approximate capacity of such a name in bytes
+ * @param durableTime the time a durable name lasts without a listener
+ * @param durability the durability of persistent names; {@link Durability#MEMORY} disables them
+ * @param dropLedger the number of recent drops that are remembered
+ * @param quietTime the time that ending a subscription waits for a running listener
+ * @param dedupeWindow the time that the id of an EXACTLY_ONCE publication is remembered
  */
 public record PubSubSettings(
         int maxSubscriptions,
@@ -62,7 +60,7 @@ public record PubSubSettings(
         notNegative("dedupeWindow", dedupeWindow);
     }
 
-    /** The same with a window of five minutes. */
+    /** Creates settings with the default deduplication window. */
     public PubSubSettings(
             int maxSubscriptions,
             int maxPatterns,
@@ -96,7 +94,7 @@ public record PubSubSettings(
                 WINDOW);
     }
 
-    /** What a node has that configures nothing. */
+    /** Returns the settings of a node without configuration. */
     public static PubSubSettings defaults() {
         return new PubSubSettings(
                 100_000,
@@ -115,21 +113,21 @@ public record PubSubSettings(
                 Duration.ofSeconds(30));
     }
 
-    /** The same with another number of subscriptions. */
-    public PubSubSettings subscriptions(int most) {
+    /** Returns a copy with another limit of subscriptions. */
+    public PubSubSettings subscriptions(int max) {
         Draft draft = new Draft(this);
-        draft.maxSubscriptions = most;
+        draft.maxSubscriptions = max;
         return draft.build();
     }
 
-    /** The same with another number of messages waiting for one subscriber. */
+    /** Returns a copy with another buffer capacity in messages. */
     public PubSubSettings buffer(int messages) {
         Draft draft = new Draft(this);
         draft.buffer = messages;
         return draft.build();
     }
 
-    /** The same with other limits in bytes: for what waits for one, and for a durable name. */
+    /** Returns a copy with other byte limits for a buffer and for a durable name. */
     public PubSubSettings bytes(long waiting, long durable) {
         Draft draft = new Draft(this);
         draft.bufferBytes = waiting;
@@ -137,7 +135,7 @@ public record PubSubSettings(
         return draft.build();
     }
 
-    /** The same with other limits for a durable name while nobody listens. */
+    /** Returns a copy with other limits for a durable name without a listener. */
     public PubSubSettings durable(int messages, Duration time) {
         Draft draft = new Draft(this);
         draft.durableMessages = messages;
@@ -145,7 +143,7 @@ public record PubSubSettings(
         return draft.build();
     }
 
-    /** The same with another backlog. */
+    /** Returns a copy with other backlog limits. */
     public PubSubSettings backlog(Duration time, int messages, long bytes) {
         Draft draft = new Draft(this);
         draft.backlogTime = time;

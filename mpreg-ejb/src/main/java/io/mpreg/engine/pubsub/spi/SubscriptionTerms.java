@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a subscriber asked for, checked. */
+/** The validated options of a subscription. */
 public record SubscriptionTerms(
         PatternSet patterns,
         Map<String, String> filter,
@@ -22,7 +22,7 @@ public record SubscriptionTerms(
         @Nullable String coalesceBy,
         long credit) {
 
-    /** The credit of a subscription without credit. */
+    /** The credit of a subscription without flow control. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final int MAX_ID_BYTES = 256;
@@ -38,7 +38,7 @@ public record SubscriptionTerms(
                             + spec.patterns().size()
                             + ", 1 to "
                             + settings.maxPatterns()
-                            + " may be");
+                            + " are allowed");
         }
         if (spec.backlog().isNegative()) {
             throw MpregRequestException.field("backlog", "it is negative");
@@ -56,7 +56,7 @@ public record SubscriptionTerms(
         }
         boolean keyed =
                 spec.onSlow() == SlowConsumerPolicy.COALESCE
-                        || spec.group().isPresent() && spec.choice() == GroupChoice.STICKY;
+                        || (spec.group().isPresent() && spec.choice() == GroupChoice.STICKY);
         if (keyed && spec.keyHeader().isEmpty()) {
             throw MpregRequestException.field(
                     "keyHeader", "it is needed to coalesce messages or to stick to a member");
@@ -74,26 +74,26 @@ public record SubscriptionTerms(
     }
 
     /**
-     * Refuses what a subscriber over a connection cannot have: publishers wait for nobody who is
-     * not in their own process.
+     * Refuses BLOCK for a remote subscriber: publishers wait only for subscribers in their own
+     * process.
      */
     public void check(Caller caller) {
         if (onSlow == SlowConsumerPolicy.BLOCK && caller.origin() == Caller.Origin.REMOTE) {
             throw MpregRequestException.field(
                     "onSlow",
-                    "BLOCK makes publishers wait, which subscribers in the process of the node may"
-                            + " ask for only; choose DROP_OLDEST, DROP_NEWEST, COALESCE or"
+                    "BLOCK makes publishers wait, so only subscribers in the process of the node"
+                            + " may use it; choose DROP_OLDEST, DROP_NEWEST, COALESCE or"
                             + " DISCONNECT");
         }
     }
 
-    /** Whether a message on a matching topic is meant for the subscriber. */
+    /** Returns whether a message on a matching topic is meant for the subscriber. */
     public boolean wants(UnifiedMessage message) {
         return patterns.sees(message.topic())
                 && (filter.isEmpty() || message.headers().contains(filter));
     }
 
-    /** Whether a message on any topic is meant for the subscriber. */
+    /** Returns whether a message on any topic is meant for the subscriber. */
     public boolean covers(UnifiedMessage message) {
         return patterns.matches(message.topic())
                 && (filter.isEmpty() || message.headers().contains(filter));

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a message stands in the journal: everything but the payload's bytes in the header, texts with
- * their length before them, numbers big-endian.
+ * The journal format of a message. The record header holds everything except the payload bytes.
+ * Strings are length-prefixed, and numbers are big-endian.
  */
 final class DurableMessageFormat {
 
@@ -29,7 +29,7 @@ final class DurableMessageFormat {
 
     private DurableMessageFormat() {}
 
-    /** The header of a message that waits for a durable name. */
+    /** Encodes the record header of a pending message. */
     static byte[] header(String name, UnifiedMessage message) {
         Writer out = new Writer();
         out.text(name);
@@ -58,9 +58,9 @@ final class DurableMessageFormat {
     }
 
     /**
-     * Reads a header.
+     * Decodes a record.
      *
-     * @throws IllegalArgumentException if it was not written so
+     * @throws IllegalArgumentException if it is malformed
      */
     static Stored read(ByteBuffer header, ByteBuffer body) {
         try {
@@ -150,7 +150,7 @@ final class DurableMessageFormat {
             this.buffer = buffer;
             byte version = buffer.get();
             if (version != VERSION) {
-                throw new IllegalArgumentException("unknown form " + version + " of a message");
+                throw new IllegalArgumentException("unknown format " + version + " of a message");
             }
         }
 
@@ -176,7 +176,7 @@ final class DurableMessageFormat {
         private int length() {
             int length = buffer.getInt();
             if (length < 0 || length > buffer.remaining()) {
-                throw new IllegalArgumentException("a length of " + length + " in a message");
+                throw new IllegalArgumentException("invalid length " + length + " in a message");
             }
             return length;
         }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How a durable name stands in the journal: a JSON object with what it collects. */
+/** The journal format of a durable name: a JSON object with its patterns and options. */
 final class DurableNameFormat {
 
     private DurableNameFormat() {}
@@ -26,21 +26,21 @@ final class DurableNameFormat {
     }
 
     /**
-     * Reads a header.
+     * Decodes a record header.
      *
-     * @throws RuntimeException if it was not written so
+     * @throws RuntimeException if it is malformed
      */
     static Stored read(ByteBuffer header) {
         byte[] utf8 = new byte[header.remaining()];
         header.get(utf8);
         if (!(Json.parse(utf8) instanceof Map<?, ?> form)) {
-            throw new IllegalArgumentException("the record of a durable name is no object");
+            throw new IllegalArgumentException("the record of a durable name is not a JSON object");
         }
         SubscriptionSpec spec =
                 SubscriptionSpec.of(
-                                ((List<?>) form.get("patterns"))
+                                ((List<?>) required(form, "patterns"))
                                         .stream().map(String::valueOf).toArray(String[]::new))
-                        .filter(texts((Map<?, ?>) form.get("filter")))
+                        .filter(texts((Map<?, ?>) required(form, "filter")))
                         .durable(text(form, "durable"))
                         .persistent(true)
                         .onSlow(SlowConsumerPolicy.valueOf(text(form, "onSlow")));
@@ -50,7 +50,7 @@ final class DurableNameFormat {
     }
 
     private static String text(Map<?, ?> form, String field) {
-        return (String) form.get(field);
+        return (String) required(form, field);
     }
 
     private static Map<String, String> texts(Map<?, ?> form) {
@@ -60,10 +60,19 @@ final class DurableNameFormat {
     }
 
     /**
-     * A durable name and what it collects.
+     * A stored durable name.
      *
      * @param name the name
-     * @param spec its patterns and what else it needs to collect
+     * @param spec the patterns and options by which it collects messages
      */
     record Stored(String name, SubscriptionSpec spec) {}
+
+    private static Object required(Map<?, ?> form, String field) {
+        Object value = form.get(field);
+        if (value == null) {
+            throw new IllegalArgumentException(
+                    "the record of a durable name lacks '" + field + "'");
+        }
+        return value;
+    }
 }

@@ -17,9 +17,7 @@ final class DurableRecord implements DurableStore.Ticket {
     private final AtomicBoolean released = new AtomicBoolean();
     private volatile long position;
 
-    /**
-     * @param bytes how many bytes the payload has; 0 for a record without one
-     */
+    /** Creates a record whose payload has {@code bytes} bytes; 0 if it has none. */
     DurableRecord(JournalDurables store, String name, long position, int bytes) {
         this.store = store;
         this.name = name;

@@ -27,12 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable names in a journal of their own: a record for each name, and one for each message that
- * waits for it.
+ * Stores durable names in a separate journal, with one record for each name and each pending
+ * message.
  *
- * <p>Messages are written behind the publisher, who waits for nothing; what is let go is collected
- * and released several at once. So a crash may lose the messages of its last moments, and bring
- * some that were delivered once more.
+ * <p>Messages without a guarantee are written asynchronously, and releases are batched. A crash may
+ * therefore lose the latest such messages, and repeat some delivered ones.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -53,19 +52,18 @@ public final class JournalDurables implements DurableStore {
     private final List<Recovered> recovered = new ArrayList<>();
     private boolean closed;
 
-    /** How many messages are on their way into the journal, whose positions nobody knows yet. */
+    /** Number of appends in flight, whose positions are not known yet. */
     private int appending;
 
-    /** Where records were moved that nobody knows, while there are such messages. */
+    /** Moves of unknown records, remembered while appends are in flight. */
     private final Map<Long, Long> earlyMoves = new HashMap<>();
 
     /**
-     * Opens the journal of a folder.
+     * Opens the journal in a folder.
      *
-     * @param folder no other store may use it
-     * @param level how safe a record is when it has been written
-     * @throws io.mpreg.api.MpregStorageException if the folder cannot be used, or holds what was
-     *     never written so
+     * @param folder a folder that no other store uses
+     * @param level the durability of a written record
+     * @throws io.mpreg.api.MpregStorageException if the folder is unusable or a file is damaged
      */
     public JournalDurables(
             Path folder, JournalSettings settings, SyncLevel level, Platform platform) {
@@ -74,12 +72,14 @@ public final class JournalDurables implements DurableStore {
         this.releases = new ReleaseBatcher(journal, level, platform);
     }
 
-    /** When anything was written last before the opening, in milliseconds since 1970. */
+    /**
+     * Returns the time of the last write before the journal was opened, in milliseconds since 1970.
+     */
     long latest() {
         return journal.latest();
     }
 
-    /** The journal at this moment. */
+    /** Returns the journal's current status. */
     public JournalStatus status() {
         return journal.status();
     }
@@ -95,7 +95,7 @@ public final class JournalDurables implements DurableStore {
         Map<String, DurableNameFormat.Stored> names = new HashMap<>();
         for (Recovered each : all) {
             if (each.definition != null) {
-                // A later definition of a name takes the place of an earlier one.
+                // A later definition of a name replaces an earlier one.
                 names.put(each.saved.name(), each.definition);
                 defined(each.saved);
             }
@@ -116,7 +116,7 @@ public final class JournalDurables implements DurableStore {
     @Override
     public void define(String name, SubscriptionSpec spec) {
         byte[] header = DurableNameFormat.header(name, spec);
-        // Without the lock, since this may wait for room and publishers must not.
+        // Outside the lock, because this may wait for room and publishers must not.
         long position = journal.append(NAME, header, new byte[0], level, AppendListener.IGNORED);
         DurableRecord saved = new DurableRecord(this, name, position, 0);
         synchronized (lock) {
@@ -137,7 +137,7 @@ public final class JournalDurables implements DurableStore {
         }
     }
 
-    /* Without the lock while it waits for room, so that others go on. */
+    /* Waits for room outside the lock, so that other threads can continue. */
     @Override
     public Ticket append(String name, UnifiedMessage message, CompletableFuture<Void> saved) {
         byte[] header = DurableMessageFormat.header(name, message);
@@ -182,7 +182,8 @@ public final class JournalDurables implements DurableStore {
             }
             DurableRecord definition = definitions.remove(name);
             if (definition != null) {
-                // The messages go first: without their name they would go at the next start anyway.
+                // Release the name last. Messages without a name are discarded at the next start
+                // anyway.
                 all.add(definition);
             }
         }
@@ -215,7 +216,7 @@ public final class JournalDurables implements DurableStore {
         releases.add(record);
     }
 
-    /* The record may be moved while it is looked for. */
+    /* Retries, because compaction may move the record during the read. */
     Payload read(DurableRecord record) {
         long position;
         do {
@@ -253,7 +254,7 @@ public final class JournalDurables implements DurableStore {
             DurableMessageFormat.Stored stored =
                     DurableMessageFormat.read(entry.header(), entry.body());
             DurableRecord saved = new DurableRecord(this, stored.name(), entry.position(), bytes);
-            // There may be more of them than fit into memory.
+            // Leave large payloads on disk; together they may not fit in memory.
             UnifiedMessage message =
                     bytes < MIN_SPILL_BYTES
                             ? stored.message()
@@ -288,7 +289,7 @@ public final class JournalDurables implements DurableStore {
         }
     }
 
-    /** Completes when a record is safe. */
+    /** Completes a future when a record is durable. */
     private record Confirmation(CompletableFuture<Void> saved) implements AppendListener {
         @Override
         public void onDurable(long position) {
@@ -301,7 +302,7 @@ public final class JournalDurables implements DurableStore {
         }
     }
 
-    /** A record that was there when the journal was opened. */
+    /** A record that was read when the journal was opened. */
     private record Recovered(
             long sequence,
             DurableRecord saved,

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable names in a journal that is opened when it is needed: at once if it is there already, else
- * with the first name. A node without such names has no files and threads for them.
+ * Opens the journal of durable names on demand: at the start if it exists, otherwise for the first
+ * persistent name. A node without such names has no files or threads for them.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -42,13 +42,12 @@ public final class LazyDurables implements DurableStore {
     }
 
     /**
-     * The store of a node.
+     * Creates the store of a node.
      *
-     * @param folder no other store may use it
-     * @param durability how safe a message is when it has been written; {@link Durability#MEMORY}
-     *     for a node that keeps nothing
-     * @param ids the ids of the node, which go on where they were
-     * @throws io.mpreg.api.MpregStorageException if the folder is there and cannot be used
+     * @param folder a folder that no other store uses
+     * @param durability the durability of a written message; {@link Durability#MEMORY} for no store
+     * @param ids the node's id source, which is advanced past the journal's last write
+     * @throws io.mpreg.api.MpregStorageException if the folder exists and is unusable
      */
     public static DurableStore of(
             Path folder, Durability durability, Platform platform, UlidSource ids) {
@@ -66,7 +65,7 @@ public final class LazyDurables implements DurableStore {
                 });
     }
 
-    /* Smaller than the journal of queues: little is kept here, and for a time. */
+    /* Smaller than the queue journal, because it holds little data for a limited time. */
     private static JournalSettings settings() {
         JournalSettings preset = JournalSettings.defaults();
         return new JournalSettings(
@@ -82,7 +81,7 @@ public final class LazyDurables implements DurableStore {
                 Duration.ZERO);
     }
 
-    /** The journal of a node's durable names at this moment; empty while it has none. */
+    /** Returns the status of a store's journal; empty if none is open. */
     public static Optional<JournalStatus> status(DurableStore store) {
         return store instanceof LazyDurables lazy && lazy.opened instanceof JournalDurables open
                 ? Optional.of(open.status())

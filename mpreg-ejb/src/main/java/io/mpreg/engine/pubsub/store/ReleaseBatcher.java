@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Releases records several at once: when enough have come together, or a moment after the first.
+ * Releases journal records in batches: when a batch is full, or shortly after its first record.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; what comes while the journal takes none
- * waits for the next time.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Releases that the journal refuses wait
+ * for the next flush.
  */
 final class ReleaseBatcher {
 
@@ -52,13 +52,13 @@ final class ReleaseBatcher {
         }
     }
 
-    /** Releases what has come together, without waiting. */
+    /** Releases the collected records without waiting. */
     void flush() {
         for (List<DurableRecord> some = next(); !some.isEmpty(); some = next()) {
             try {
                 journal.tryRelease(positions(some), level, AppendListener.IGNORED);
             } catch (MpregException e) {
-                // The journal is full of work, failed or closed; its status says so.
+                // The journal is overloaded, failed or closed; its status reports that.
                 synchronized (lock) {
                     waiting.addAll(some);
                 }
@@ -67,7 +67,7 @@ final class ReleaseBatcher {
         }
     }
 
-    /** Releases what has come together, waiting for room. */
+    /** Releases the collected records, waiting for room. */
     void finish() {
         for (List<DurableRecord> some = next(); !some.isEmpty(); some = next()) {
             journal.release(positions(some), level, AppendListener.IGNORED);

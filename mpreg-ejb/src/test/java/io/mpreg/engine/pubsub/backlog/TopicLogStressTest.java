@@ -49,7 +49,7 @@ class TopicLogStressTest {
         }
     }
 
-    /** What was there before a reader began, and stayed, is there once. */
+    /** A message that was present during the whole read appears once. */
     @Test
     void aReaderSeesEachMessageOnce() {
         TopicLog log = new TopicLog();
@@ -92,9 +92,7 @@ class TopicLogStressTest {
         writer.join();
     }
 
-    /**
-     * Messages that leave while a reader is at work are the oldest of those that it does not see.
-     */
+    /** A concurrent removal hides only the oldest messages from a reader. */
     @Test
     void aReaderThatIsOvertakenSeesNoGap() {
         for (int pause = 1; pause < 50; pause++) {

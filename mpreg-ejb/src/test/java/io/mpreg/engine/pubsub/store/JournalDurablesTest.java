@@ -80,7 +80,7 @@ class JournalDurablesTest {
                 456);
     }
 
-    /** What a store presents. */
+    /** The replayed contents of a store. */
     private static final class Contents implements DurableStore.Visitor {
         final Map<String, SubscriptionSpec> names = new LinkedHashMap<>();
         final List<String> messages = new ArrayList<>();
