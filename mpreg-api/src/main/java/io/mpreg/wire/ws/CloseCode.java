@@ -31,8 +31,8 @@ public final class CloseCode {
 
     /** Returns whether a close frame may carry the code. */
     public static boolean isSendable(int code) {
-        return code >= NORMAL && code <= UNSUPPORTED
-                || code >= INVALID_TEXT && code <= LAST_ASSIGNED
-                || code >= FIRST_REGISTERED && code <= LAST;
+        return (code >= NORMAL && code <= UNSUPPORTED)
+                || (code >= INVALID_TEXT && code <= LAST_ASSIGNED)
+                || (code >= FIRST_REGISTERED && code <= LAST);
     }
 }

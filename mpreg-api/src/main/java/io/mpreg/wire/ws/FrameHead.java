@@ -51,7 +51,7 @@ public final class FrameHead {
         int at = end;
         int bytes = lengthBytes(payload);
         for (int i = 0; i < bytes; i++) {
-            array[--at] = (byte) ((long) payload >>> Byte.SIZE * i);
+            array[--at] = (byte) ((long) payload >>> (Byte.SIZE * i));
         }
         int first = bytes == 0 ? payload : bytes == Short.BYTES ? TWO_BYTES : EIGHT_BYTES;
         array[--at] = (byte) (masked | first);

@@ -90,7 +90,8 @@ final class BinaryRequests {
                 dispatch(type, in);
             }
         } catch (BinaryException e) {
-            unreadable(type, in, MpregRequestException.field("frame", e.getMessage()));
+            unreadable(
+                    type, in, MpregRequestException.field("frame", String.valueOf(e.getMessage())));
         } catch (MpregRequestException e) {
             unreadable(type, in, e);
         }

@@ -25,7 +25,7 @@ final class InputMemory {
      * @return false if the node is short of memory; the reservation is then unchanged
      */
     synchronized boolean reserve(long bytes) {
-        if (closed || bytes > booked && !account.reserve(bytes - booked)) {
+        if (closed || (bytes > booked && !account.reserve(bytes - booked))) {
             return false;
         }
         if (bytes < booked) {

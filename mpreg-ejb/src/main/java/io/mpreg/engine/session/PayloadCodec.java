@@ -21,7 +21,8 @@ public final class PayloadCodec implements ValueCodec {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // T is Payload, as checked below
+    // ValueCodec fixes the signature; T is Payload, as checked below.
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public <T> @Nullable T decode(Payload payload, Type type) {
         if (type == Payload.class) {
             return (T) payload;

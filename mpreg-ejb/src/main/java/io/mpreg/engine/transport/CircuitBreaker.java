@@ -2,6 +2,7 @@ package io.mpreg.engine.transport;
 
 import io.mpreg.engine.time.Clock;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
@@ -60,18 +61,18 @@ public final class CircuitBreaker {
     }
 
     public Mode mode() {
-        return aged(state.get(), clock.nanos()).mode();
+        return aged(state(), clock.nanos()).mode();
     }
 
     /** Returns whether the breaker is closed, without reading the clock. */
     public boolean isClosed() {
-        return state.get().mode() == Mode.CLOSED;
+        return state().mode() == Mode.CLOSED;
     }
 
     /** Returns the retry delay for a refused request, at least one millisecond. */
     public Duration retryAfter() {
         long now = clock.nanos();
-        State current = aged(state.get(), now);
+        State current = aged(state(), now);
         long left =
                 current.mode() == Mode.OPEN
                         ? settings.delay().toNanos() - (now - current.since())
@@ -81,7 +82,7 @@ public final class CircuitBreaker {
 
     /** Returns whether an operator opened the breaker, so that it stays open until reset. */
     public boolean isForced() {
-        return state.get().forced();
+        return state().forced();
     }
 
     /**
@@ -94,7 +95,7 @@ public final class CircuitBreaker {
         }
         long now = clock.nanos();
         while (true) {
-            State before = state.get();
+            State before = state();
             State current = aged(before, now);
             if (current.mode() == Mode.CLOSED) {
                 return true;
@@ -121,7 +122,7 @@ public final class CircuitBreaker {
      * Returns whether the breaker is not closed or has recent failures, so that successes matter.
      */
     boolean isDisturbed() {
-        State now = state.get();
+        State now = state();
         return now.mode() != Mode.CLOSED || now.row() > 0 || now.failed() > 0;
     }
 
@@ -220,5 +221,9 @@ public final class CircuitBreaker {
     private void change(UnaryOperator<State> step) {
         long now = clock.nanos();
         state.updateAndGet(before -> step.apply(aged(before, now)));
+    }
+
+    private State state() {
+        return Objects.requireNonNull(state.get());
     }
 }

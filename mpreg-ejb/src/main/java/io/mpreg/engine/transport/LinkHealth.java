@@ -26,10 +26,6 @@ public final class LinkHealth {
     private final AtomicReferenceArray<@Nullable Slice> slices = new AtomicReferenceArray<>(SLICES);
     private final CircuitBreaker breaker;
 
-    public LinkHealth(Clock clock) {
-        this(clock, BreakerSettings.defaults());
-    }
-
     public LinkHealth(Clock clock, BreakerSettings breaking) {
         this.clock = clock;
         this.breaker = new CircuitBreaker(breaking, clock);
@@ -64,11 +60,6 @@ public final class LinkHealth {
     /** Records an outcome in the statistics only. */
     public void recordWithoutBreaker(boolean good, long nanos, long now) {
         slice(now / SLICE_NANOS).add(1, good, nanos);
-    }
-
-    /** Records a request that has just ended. */
-    public void completed(boolean good, long nanos) {
-        completed(good, nanos, clock.nanos());
     }
 
     /** Records a request that ended at {@code now} on the monotonic clock. */
@@ -188,14 +179,14 @@ public final class LinkHealth {
     static int bucket(long micros) {
         long shifted = micros + 4;
         int exponent = 63 - Long.numberOfLeadingZeros(shifted);
-        int step = (int) (shifted >>> exponent - 2 & 3);
+        int step = (int) (shifted >>> (exponent - 2) & 3);
         return Math.min(BUCKETS - 1, (exponent - 2) * 4 + step);
     }
 
     /** Returns the exclusive upper bound of a bucket in microseconds. */
     static long bound(int bucket) {
         int exponent = bucket / 4 + 2;
-        return (4L + bucket % 4 + 1 << exponent - 2) - 4;
+        return ((4L + bucket % 4 + 1) << (exponent - 2)) - 4;
     }
 
     /** The sum of several slices. */

@@ -22,7 +22,7 @@ final class OutboxMemory {
     /** Adjusts the booking to the outbox's current size. */
     void update(long bytes) {
         long more = bytes - booked;
-        if (more > CHUNK || more < -2 * CHUNK || bytes == 0 && booked > 0) {
+        if (more > CHUNK || more < -2 * CHUNK || (bytes == 0 && booked > 0)) {
             long lots = bytes / CHUNK * CHUNK;
             if (lots > booked) {
                 account.add(lots - booked);

@@ -15,7 +15,7 @@ class EndpointWatchTest {
     private final AtomicBoolean paused = new AtomicBoolean();
 
     @Test
-    void saysGoodbyeAsSoonAsTheServerTakesNoMoreRequests() {
+    void closesClientsWhenTheEndpointsPause() {
         try (EndpointWatch watch = new EndpointWatch(node.sessions, node.time, paused::get)) {
             node.time.advance(EndpointWatch.INTERVAL.multipliedBy(10));
             assertThat(client.closeCode).isZero();

@@ -31,6 +31,7 @@ class FrameTooLongTest {
                 Duration.ofSeconds(20),
                 3,
                 1000,
+                SessionSettings.defaults().registrations(),
                 16,
                 256 << 10,
                 OutboxSettings.defaults(),

@@ -30,6 +30,7 @@ class LongReplyTest {
                         Duration.ofSeconds(20),
                         3,
                         1000,
+                        SessionSettings.defaults().registrations(),
                         16,
                         256 << 10,
                         new OutboxSettings(1000, outboxBytes, 64 << 10),

@@ -40,6 +40,7 @@ class WireConformanceSessionTest {
                                                 few.heartbeat(),
                                                 few.missedBeats(),
                                                 3,
+                                                SessionSettings.defaults().registrations(),
                                                 few.malformedFrames(),
                                                 few.windowBytes(),
                                                 few.outbox(),

@@ -26,7 +26,7 @@ class BackPressureTest {
     }
 
     @Test
-    void boundsWhatWaitsForAClientThatNeverReads() {
+    void boundsTheOutboxOfAClientThatNeverReads() {
         WireClient deaf = node.connectSlow();
         WireClient healthy = node.connect();
         deaf.ask("subscribe", "subscription", "s", "patterns", List.of("t"));
@@ -112,6 +112,7 @@ class BackPressureTest {
                         Duration.ofSeconds(20),
                         3,
                         1000,
+                        SessionSettings.defaults().registrations(),
                         16,
                         256 << 10,
                         new OutboxSettings(2_000, 64 << 20, 64 << 10),

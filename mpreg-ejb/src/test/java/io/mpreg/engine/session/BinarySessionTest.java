@@ -33,7 +33,9 @@ class BinarySessionTest {
     private final Wire wire = new Wire();
     private final Session session =
             node.sessions.open(
-                    new Caller("test", "", Set.of(), Caller.Origin.REMOTE), wire, Dialect.BINARY);
+                    new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
+                    node.checked(wire),
+                    Dialect.BINARY);
 
     /** Records the frames sent. */
     private static final class Wire implements Channel {
@@ -94,7 +96,7 @@ class BinarySessionTest {
     }
 
     @Test
-    void whatCameTogetherWithTheEndIsAnsweredBefore() {
+    void answersEarlierRequestsBeforeClosing() {
         session.together(
                 () -> {
                     for (int i = 1; i <= 3; i++) {
@@ -145,7 +147,7 @@ class BinarySessionTest {
     }
 
     @Test
-    void saysWhoKeepsWhatIsPublishedBetweenOthers() {
+    void reportsTheHoldersOfAGuaranteedPublicationInARun() {
         ask("1", "queue.create", "queue", "q");
         ask("2", "queue.bind", "queue", "q", "patterns", List.of("t.#"));
         BinaryWriter out = new BinaryWriter();
@@ -291,7 +293,7 @@ class BinarySessionTest {
     }
 
     @Test
-    void keepsTheOrderBehindWhatMayBlock() {
+    void keepsTheOrderBehindABlockingRequest() {
         BinaryWriter out = new BinaryWriter();
         out.json(Json.write(WireClient.request("1", "latest", "pattern", "#")));
         PublishForm.publish(out, 2, Publication.on("t").payload(Payload.NULL));

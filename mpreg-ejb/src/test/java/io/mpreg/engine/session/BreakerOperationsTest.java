@@ -89,7 +89,7 @@ class BreakerOperationsTest {
     }
 
     @Test
-    void refusesWhatItCannotDo() {
+    void refusesInvalidRequests() {
         assertThat(operator.error("transport.breaker")).isEqualTo("MPREG-1400");
         assertThat(operator.error("transport.breaker", "session", "x")).isEqualTo("MPREG-1404");
         assertThat(

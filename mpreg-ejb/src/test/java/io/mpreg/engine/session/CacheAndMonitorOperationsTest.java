@@ -233,7 +233,7 @@ class CacheAndMonitorOperationsTest {
     }
 
     @Test
-    void tellsTheTimelineOfWhatBelongsTogether() {
+    void reportsTheTimelineOfACorrelation() {
         client.ok("subscribe", "subscription", "s", "patterns", List.of("t"));
         Map<String, Object> receipt = client.ok("publish", "topic", "t", "correlationId", "c-1");
         List<?> events =
@@ -264,7 +264,7 @@ class CacheAndMonitorOperationsTest {
     }
 
     @Test
-    void tellsHealthAndMetrics() {
+    void reportsHealthAndMetrics() {
         client.ok("publish", "topic", "t");
         Map<String, Object> health = client.ok("monitor.health");
         assertThat(((Map<?, ?>) health.get("systems")).keySet())
@@ -294,7 +294,7 @@ class CacheAndMonitorOperationsTest {
     }
 
     @Test
-    void tellsTheClusterOfOneNode() {
+    void reportsTheClusterOfOneNode() {
         Map<String, Object> member = new HashMap<>();
         member.put("node", "n1");
         member.put("cluster", "c1");

@@ -40,7 +40,7 @@ class CompactCallTest {
         private final Session session =
                 node.sessions.open(
                         new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
-                        this,
+                        node.checked(this),
                         Dialect.BINARY);
         private int frames;
 
@@ -101,7 +101,7 @@ class CompactCallTest {
     }
 
     @Test
-    void saysWhatItKnows() {
+    void announcesItsFeatures() {
         assertThat(caller.objects.get(0).get("features")).isEqualTo(Feature.ALL);
     }
 
@@ -181,7 +181,7 @@ class CompactCallTest {
     }
 
     @Test
-    void argumentsAndValuesMustBeWhatTheySay() {
+    void argumentsAndValuesMustMatchTheirContentType() {
         provide();
         caller.say(out -> CallForm.call(out, 35, call("f", Payload.json("{"))));
         assertThat(caller.lastObject().get("code")).isEqualTo("MPREG-1400");
@@ -232,7 +232,7 @@ class CompactCallTest {
     }
 
     @Test
-    void acallThatNobodyWaitsForIsWithdrawn() {
+    void cancelsAnAbandonedCall() {
         provide();
         caller.say(out -> CallForm.call(out, 1, call("f")));
         caller.session.closed("cut");

@@ -48,7 +48,7 @@ class EventsOfOthersTest {
     }
 
     @Test
-    void areWholeForTheOneWhoCausedThem() {
+    void areCompleteForTheirOriginator() {
         bob.ok("subscribe", "patterns", List.of("mpreg.queue.*.enqueued", "mpreg.rpc.#"));
         bob.ok("queue.send", "queue", "q", "payload", "mine");
         assertThat(((Map<?, ?>) payload(bob)).get("payload")).isEqualTo("mine");
@@ -63,7 +63,7 @@ class EventsOfOthersTest {
     }
 
     @Test
-    void areWholeForThoseWhoMayLookAndOnOpenNodes() {
+    void areCompleteForViewersAndOnOpenNodes() {
         for (WireClient client : List.of(node.connect("eve", "mpreg-viewer"), node.connect())) {
             client.ok("subscribe", "patterns", List.of("mpreg.queue.#"));
             bob.ok("queue.send", "queue", "q", "payload", "seen");

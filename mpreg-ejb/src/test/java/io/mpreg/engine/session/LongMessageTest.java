@@ -44,11 +44,11 @@ class LongMessageTest {
         private final List<PublishForm.Pushed> messages = new ArrayList<>();
         private final List<CallForm.Result> results = new ArrayList<>();
         private final List<InvokeForm.Invoked> invoked = new ArrayList<>();
-        private final ArrayDeque<Sent> underWay = new ArrayDeque<>();
+        private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
         private final Session session =
                 node.sessions.open(
                         new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
-                        this,
+                        node.checked(this),
                         Dialect.BINARY);
         private boolean reads = true;
         private int longest;
@@ -72,7 +72,7 @@ class LongMessageTest {
             if (reads) {
                 through.sent();
             } else {
-                underWay.add(through);
+                inFlight.add(through);
             }
         }
 
@@ -178,7 +178,7 @@ class LongMessageTest {
     }
 
     @Test
-    void whoDoesNotKnowPartsGetsWholeMessages() {
+    void sendsWholeMessagesToClientsWithoutParts() {
         Wire older = new Wire(List.of());
         older.ask("s", "subscribe", "subscription", "s", "patterns", List.of("t"));
         Payload payload = payload(4, SIZE);
@@ -201,8 +201,8 @@ class LongMessageTest {
                 out -> PublishForm.publish(out, 2, Publication.on("t").payload(Payload.json("2"))));
         client.ask("p", "ping");
         int rounds = 0;
-        while (!client.underWay.isEmpty()) {
-            client.underWay.poll().sent();
+        while (!client.inFlight.isEmpty()) {
+            client.inFlight.poll().sent();
             node.settle();
             rounds++;
         }
@@ -217,7 +217,7 @@ class LongMessageTest {
     }
 
     @Test
-    void whatIsTooLongIsRefusedWithTheIdOfItsRequest() {
+    void refusesAnOversizedMessageByItsId() {
         Payload payload = payload(6, 25 << 20);
         client.sayInParts(
                 1, out -> PublishForm.publish(out, 71, Publication.on("t").payload(payload)));
@@ -273,7 +273,7 @@ class LongMessageTest {
     }
 
     @Test
-    void packsForWhoAsksForIt() {
+    void compressesOnRequest() {
         Wire asking = new Wire(Feature.ALL, 1_000);
         asking.ask("s", "subscribe", "subscription", "s", "patterns", List.of("t"));
         client.ask("s", "subscribe", "subscription", "s", "patterns", List.of("t"));
@@ -301,7 +301,7 @@ class LongMessageTest {
     }
 
     @Test
-    void whatUnpacksToTooMuchIsRefused() {
+    void limitsTheDecompressedSize() {
         Payload large = monotone(25 << 20);
         client.say(packed(out -> PublishForm.publish(out, 1, Publication.on("t").payload(large))));
         assertThat(client.objects.get(0).get("code")).isEqualTo("MPREG-1413");

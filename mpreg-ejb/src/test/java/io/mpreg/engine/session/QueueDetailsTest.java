@@ -117,7 +117,7 @@ class QueueDetailsTest {
     }
 
     @Test
-    void aBroadcastIsForThoseWhoAreAttachedOrElseForTheFirst() {
+    void aBroadcastReachesAttachedConsumersOrElseTheFirst() {
         sender.ok("queue.create", "queue", "q");
         consumer.ok("queue.consume", "queue", "q", "group", "a");
         sender.ok("queue.consume", "queue", "q", "group", "b");
@@ -175,7 +175,7 @@ class QueueDetailsTest {
     }
 
     @Test
-    void whatIsLeftOutTakesTheDefaultsAndWhatExistsStaysAsItIs() {
+    void createUsesDefaultsAndKeepsAnExistingQueue() {
         sender.ok("queue.create", "queue", "q");
         Map<String, Object> config = new HashMap<>();
         ((Map<?, ?>) sender.ok("queue.info", "queue", "q").get("config"))

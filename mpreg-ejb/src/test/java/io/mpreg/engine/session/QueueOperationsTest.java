@@ -148,7 +148,7 @@ class QueueOperationsTest {
     }
 
     @Test
-    void returnsWhatALostConsumerHeld() {
+    void requeuesTheDeliveriesOfALostConsumer() {
         sender.ok("queue.create", "queue", "q", "backoffMs", 0);
         sender.ok("queue.send", "queue", "q", "payload", "m");
         WireClient first = node.connect();
@@ -160,7 +160,7 @@ class QueueOperationsTest {
     }
 
     @Test
-    void cancellingLeavesWhatIsHeldToBeSettled() {
+    void aCancelledConsumerCanStillSettle() {
         sender.ok("queue.send", "queue", "q", "payload", "m");
         consumer.ok("queue.consume", "consumer", "k", "queue", "q");
         Object number = delivery();
@@ -278,7 +278,7 @@ class QueueOperationsTest {
     }
 
     @Test
-    void showsAndRedrivesDeadLettersByWhatTheyAre() {
+    void listsAndRedrivesDeadLettersByFilter() {
         sender.ok("queue.create", "queue", "q", "maxRetries", 0);
         Map<String, String> headers = Map.of("kind", "x");
         for (String topic : List.of("o.eu", "o.us", "p")) {

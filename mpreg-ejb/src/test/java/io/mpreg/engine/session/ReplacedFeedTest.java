@@ -33,7 +33,7 @@ class ReplacedFeedTest {
     }
 
     @Test
-    void whatTheClientHasNotReadYetStaysAsFarAsItIsWanted() {
+    void keepsUnreadMessagesThatTheSuccessorMatches() {
         WireClient client = node.connectSlow();
         client.ask("subscribe", "subscription", "s", "patterns", List.of("a", "b"));
         node.settle();
@@ -55,7 +55,7 @@ class ReplacedFeedTest {
     }
 
     @Test
-    void whatWaitsForOneThatHasEndedGoes() {
+    void discardsMessagesOfAnEndedSubscription() {
         WireClient client = node.connectSlow();
         client.ask("subscribe", "subscription", "s", "patterns", List.of("a"));
         client.ask("publish", "topic", "a", "payload", 1);

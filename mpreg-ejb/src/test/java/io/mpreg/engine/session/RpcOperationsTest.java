@@ -66,7 +66,7 @@ class RpcOperationsTest {
     }
 
     @Test
-    void refusesWhatIsNoGraphAndTellsWhatFailed() {
+    void refusesInvalidGraphsAndReportsFailures() {
         assertThat(
                         caller.error(
                                 "rpc.call",
@@ -230,7 +230,7 @@ class RpcOperationsTest {
     }
 
     @Test
-    void tellsTheProviderWhenNobodyWaits() {
+    void notifiesTheProviderOfAnAbandonedCall() {
         provider.ok("rpc.register", "function", "u.f");
         String call =
                 caller.ask("rpc.call", "commands", List.of(command("a", "u.f")), "requestId", "q1");
@@ -244,7 +244,7 @@ class RpcOperationsTest {
     }
 
     @Test
-    void timesOutAndTellsTheProvider() {
+    void timesOutAndNotifiesTheProvider() {
         provider.ok("rpc.register", "function", "u.f");
         String call =
                 caller.ask("rpc.call", "commands", List.of(command("a", "u.f")), "timeoutMs", 1000);
@@ -324,15 +324,17 @@ class RpcOperationsTest {
     }
 
     @Test
-    void boundsInvocationsUnderWay() {
+    void boundsInvocationsInFlight() {
         provider.ok("rpc.register", "function", "u.f", "concurrency", 2);
         List<String> calls = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             calls.add(caller.ask("rpc.call", "commands", List.of(command("a", "u.f", i))));
         }
         int answered = 0;
-        List<Map<String, Object>> invokes;
-        while (!(invokes = provider.pushes("rpc.invoke")).isEmpty()) {
+
+        for (List<Map<String, Object>> invokes = provider.pushes("rpc.invoke");
+                !invokes.isEmpty();
+                invokes = provider.pushes("rpc.invoke")) {
             assertThat(invokes.size()).isLessThanOrEqualTo(2);
             for (Map<String, Object> invoke : invokes) {
                 provider.ok("rpc.return", "invocation", invoke.get("invocation"), "value", 1);

@@ -37,6 +37,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.transport.spi.Channel;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,8 @@ public final class SessionNode implements AutoCloseable {
 
     /** An error for queue operations to throw. */
     public @Nullable Error thrown;
+
+    private @Nullable Throwable channelFailure;
 
     private final Platform platform;
 
@@ -113,12 +116,47 @@ public final class SessionNode implements AutoCloseable {
         return new WireClient(this, false);
     }
 
+    /** Returns the pub/sub client of an application in the same process. */
+    public TopicClient localTopics() {
+        return new Client(Caller.local("test")).topics();
+    }
+
     /** Runs everything that is due now. */
     public void settle() {
         Runnable task;
         while ((task = tasks.poll()) != null) {
             task.run();
         }
+        if (channelFailure != null) {
+            throw new AssertionError("a test channel failed", channelFailure);
+        }
+    }
+
+    /**
+     * Wraps a channel so that {@link #settle} reports its failures, which the outbox would swallow.
+     */
+    Channel checked(Channel channel) {
+        return new Channel() {
+            @Override
+            public void send(byte[] frame, Sent sent) {
+                try {
+                    channel.send(frame, sent);
+                } catch (RuntimeException | AssertionError e) {
+                    channelFailure = e;
+                    throw e;
+                }
+            }
+
+            @Override
+            public void ping() {
+                channel.ping();
+            }
+
+            @Override
+            public void close(int code, String reason) {
+                channel.close(code, reason);
+            }
+        };
     }
 
     @Override

@@ -71,7 +71,7 @@ class SessionTest {
     }
 
     @Test
-    void keepsTheOrderBehindWhatMayBlock() {
+    void keepsTheOrderBehindABlockingRequest() {
         client.ok("publish", "topic", "t");
         String slow = client.ask("latest", "pattern", "t");
         String swift = client.ask("publish", "topic", "u");
@@ -81,7 +81,7 @@ class SessionTest {
     }
 
     @Test
-    void answersWhatIsNoRequestAndGoesOn() {
+    void answersMalformedInputAndContinues() {
         for (String bad :
                 List.of("this is not JSON", "17", "\"x\"", "null", "{}", "{\"op\":7}", "[1]", "")) {
             client.raw(bad);
@@ -158,6 +158,7 @@ class SessionTest {
                 Duration.ofSeconds(20),
                 3,
                 requests,
+                SessionSettings.defaults().registrations(),
                 16,
                 1000,
                 outbox,
@@ -228,7 +229,7 @@ class SessionTest {
     }
 
     @Test
-    void gathersRepliesWhileASendIsUnderWay() {
+    void batchesRepliesWhileAFrameIsInFlight() {
         WireClient slow = node.connectSlow();
         for (int i = 0; i < 10; i++) {
             slow.ask("ping");
@@ -274,7 +275,7 @@ class SessionTest {
     }
 
     @Test
-    void tellsNothingOfAnInternalFailureButItsIncident() {
+    void reportsNothingOfAnInternalFailureButItsIncident() {
         node.broken = true;
         Map<String, Object> reply = client.reply("queue.list");
         assertThat(reply).containsEntry("code", "MPREG-1500");

@@ -44,7 +44,7 @@ class SlowSubscriberAlertTest {
     }
 
     @Test
-    void isToldInTheAlertAndInTheLog() {
+    void namesTheClientInAlertAndLog() {
         logger.addHandler(handler);
         WireClient operator = node.connect();
         operator.ok("subscribe", "patterns", List.of("mpreg.monitoring.#"));

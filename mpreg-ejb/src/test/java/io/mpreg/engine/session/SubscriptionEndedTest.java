@@ -55,7 +55,7 @@ class SubscriptionEndedTest {
     }
 
     @Test
-    void behindWhatItHasBeenSent() {
+    void theNoticeFollowsTheLastMessage() {
         client.reads = false;
         subscribe("onSlow", "DISCONNECT");
         // Fill the outbox window, then overflow the buffer.

@@ -54,7 +54,7 @@ class TopicOperationsTest {
     }
 
     @Test
-    void makesIdsAndTellsThem() {
+    void generatesAndReturnsIds() {
         String id =
                 (String) subscriber.ok("subscribe", "patterns", List.of("t")).get("subscription");
         assertThat(id).isNotEmpty();
@@ -115,7 +115,7 @@ class TopicOperationsTest {
     }
 
     @Test
-    void tellsAFunctionWhoCalls() {
+    void passesTheCallerToAFunction() {
         WireClient ann = node.connect("ann");
         subscriber.ok("rpc.register", "function", "f");
         ann.ask("rpc.call", "commands", List.of(Map.of("name", "c", "function", "f")));
@@ -199,7 +199,7 @@ class TopicOperationsTest {
     }
 
     @Test
-    void tellsTheLatest() {
+    void reportsTheLatest() {
         publisher.ok("publish", "topic", "a.x", "payload", 1);
         publisher.ok("publish", "topic", "a.x", "payload", 2);
         publisher.ok("publish", "topic", "a.y", "payload", 3);

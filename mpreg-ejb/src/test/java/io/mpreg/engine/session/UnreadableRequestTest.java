@@ -84,14 +84,14 @@ class UnreadableRequestTest {
     }
 
     @Test
-    void whatIsNotUtf8IsRefused() {
+    void refusesInvalidUtf8() {
         WireClient client = node.connect();
         client.session.frame(publish("1", "\"\u00ff\"").getBytes(StandardCharsets.ISO_8859_1));
         assertThat(client.replyTo("1").get("message")).asString().contains("UTF-8");
     }
 
     @Test
-    void namesWhatIsTooLongOrTooMuch() {
+    void namesTheFieldThatExceedsALimit() {
         WireClient client = node.connect();
         Map<String, String> many = new HashMap<>();
         for (int i = 0; i <= 1000; i++) {
@@ -172,7 +172,7 @@ class UnreadableRequestTest {
         Session session =
                 node.sessions.open(
                         new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
-                        wire,
+                        node.checked(wire),
                         Dialect.BINARY);
         List<String> topics = new ArrayList<>();
         WireClient listener = node.connect();

@@ -15,7 +15,7 @@ import java.util.Set;
 public final class WireClient implements Channel {
 
     private final SessionNode node;
-    private final ArrayDeque<Sent> underWay = new ArrayDeque<>();
+    private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
     private final ArrayDeque<Map<String, Object>> received = new ArrayDeque<>();
     public final List<Integer> batches = new ArrayList<>();
     public final Session session;
@@ -32,14 +32,14 @@ public final class WireClient implements Channel {
     public WireClient(SessionNode node, boolean reads, Caller caller) {
         this.node = node;
         this.reads = reads;
-        this.session = node.sessions.open(caller, this);
+        this.session = node.sessions.open(caller, node.checked(this));
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public void send(byte[] frame, Sent sent) {
-        if (!underWay.isEmpty()) {
-            throw new IllegalStateException("a send is under way");
+        if (!inFlight.isEmpty()) {
+            throw new IllegalStateException("a send is in flight");
         }
         Object tree = Json.parse(frame);
         if (tree instanceof List<?> batch) {
@@ -52,7 +52,7 @@ public final class WireClient implements Channel {
         if (reads) {
             sent.sent();
         } else {
-            underWay.add(sent);
+            inFlight.add(sent);
         }
     }
 
@@ -69,7 +69,7 @@ public final class WireClient implements Channel {
 
     /** Completes the frame in flight, or returns false if there is none. */
     public boolean read() {
-        Sent sent = underWay.poll();
+        Sent sent = inFlight.poll();
         if (sent == null) {
             return false;
         }

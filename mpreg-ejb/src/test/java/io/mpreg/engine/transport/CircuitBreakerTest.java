@@ -189,7 +189,7 @@ class CircuitBreakerTest {
                 row = good ? 0 : row + 1;
                 total++;
                 failed += good ? 0 : 1;
-                if (row >= 5 || !good && total >= 20 && failed * 2 >= total) {
+                if (row >= 5 || (!good && total >= 20 && failed * 2 >= total)) {
                     enter(Mode.OPEN);
                 }
             } else if (mode == Mode.HALF_OPEN) {

@@ -21,7 +21,7 @@ class CorrelationTrackerTest {
     private final List<Ended<String>> told = new ArrayList<>();
 
     @Test
-    void tellsHowItEndedOnce() {
+    void reportsAnOutcomeOnce() {
         tracker.started("a", told::add);
         time.advance(Duration.ofMillis(5));
         tracker.ended("a", Outcome.ANSWERED);
@@ -34,7 +34,7 @@ class CorrelationTrackerTest {
     }
 
     @Test
-    void expiresWhatIsNeverAnswered() {
+    void expiresUnansweredRequests() {
         tracker.started("a", told::add);
         time.advance(Duration.ofSeconds(20));
         tracker.started("b", told::add);

@@ -14,11 +14,11 @@ class LinkHealthTest {
     private static final long MILLI = 1_000_000;
 
     private final VirtualTime time = new VirtualTime();
-    private final LinkHealth health = new LinkHealth(time);
+    private final LinkHealth health = new LinkHealth(time, BreakerSettings.defaults());
 
     private void complete(int times, boolean good, long millis) {
         for (int i = 0; i < times; i++) {
-            health.completed(good, millis * MILLI);
+            health.completed(good, millis * MILLI, time.nanos());
         }
     }
 
@@ -32,14 +32,14 @@ class LinkHealthTest {
     void weighsLatency() {
         complete(10, true, 9);
         assertThat(health.read().score()).isCloseTo(1.0, within(0.01));
-        LinkHealth slower = new LinkHealth(time);
-        slower.completed(true, 49 * MILLI);
+        LinkHealth slower = new LinkHealth(time, BreakerSettings.defaults());
+        slower.completed(true, 49 * MILLI, time.nanos());
         assertThat(slower.read().score()).isCloseTo(0.95, within(0.01));
-        LinkHealth slow = new LinkHealth(time);
-        slow.completed(true, 199 * MILLI);
+        LinkHealth slow = new LinkHealth(time, BreakerSettings.defaults());
+        slow.completed(true, 199 * MILLI, time.nanos());
         assertThat(slow.read().score()).isCloseTo(0.85, within(0.01));
-        LinkHealth slowest = new LinkHealth(time);
-        slowest.completed(true, 200 * MILLI);
+        LinkHealth slowest = new LinkHealth(time, BreakerSettings.defaults());
+        slowest.completed(true, 200 * MILLI, time.nanos());
         assertThat(slowest.read().score()).isCloseTo(0.75, within(0.01));
     }
 
@@ -72,11 +72,11 @@ class LinkHealthTest {
     void percentilesAreWithinAQuarter() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            LinkHealth tested = new LinkHealth(time);
+            LinkHealth tested = new LinkHealth(time, BreakerSettings.defaults());
             long[] micros = new long[1 + random.nextInt(500)];
             for (int i = 0; i < micros.length; i++) {
                 micros[i] = (long) Math.exp(random.nextDouble() * 16);
-                tested.completed(true, micros[i] * 1_000);
+                tested.completed(true, micros[i] * 1_000, time.nanos());
             }
             Arrays.sort(micros);
             HealthReading reading = tested.read();

@@ -29,26 +29,26 @@ class OutboxTest {
 
     /** A channel that completes sends immediately or on demand. */
     private static final class Line implements Channel {
-        private final ArrayDeque<Sent> underWay = new ArrayDeque<>();
+        private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
         private final List<List<?>> frames = new ArrayList<>();
         private boolean atOnce;
         private int pings;
 
         @Override
         public void send(byte[] frame, Sent sent) {
-            assertThat(underWay).isEmpty();
+            assertThat(inFlight).isEmpty();
             Object tree = Json.parse(frame);
             frames.add(tree instanceof List<?> list ? list : List.of(tree));
             if (atOnce) {
                 sent.sent();
             } else {
-                underWay.add(sent);
+                inFlight.add(sent);
             }
         }
 
         @Override
         public void ping() {
-            assertThat(underWay).isEmpty();
+            assertThat(inFlight).isEmpty();
             pings++;
         }
 
@@ -56,7 +56,7 @@ class OutboxTest {
         public void close(int code, String reason) {}
 
         void through() {
-            underWay.remove().sent();
+            inFlight.remove().sent();
         }
 
         List<Object> all() {
@@ -121,7 +121,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsHeldBackLeavesTogetherOrWhenAFrameIsFull() {
+    void heldMessagesLeaveOnFlushOrWithAFullFrame() {
         for (long i = 0; i < 5; i++) {
             assertThat(outbox.hold(number(i, 10, true), false)).isTrue();
         }
@@ -140,7 +140,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsHeldBackLeavesWhenThereAreMany() {
+    void manyHeldMessagesTriggerAFrame() {
         line.atOnce = true;
         for (long i = 0; i < 50; i++) {
             assertThat(outbox.hold(number(i, 1, true), true)).isTrue();
@@ -151,7 +151,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatWasHeldBackCanLeaveBeforeTheEnd() {
+    void theCorkCanBeReleasedEarly() {
         line.atOnce = true;
         Cork cork = new Cork();
         cork.during(
@@ -186,7 +186,7 @@ class OutboxTest {
         outbox.offer(number(1, 60, true), false);
         outbox.offer(number(2, 60, true), false);
         outbox.offer(number(3, 500, true), false);
-        while (!line.underWay.isEmpty()) {
+        while (!line.inFlight.isEmpty()) {
             line.through();
         }
         assertThat(line.frames).containsExactly(List.of(0L), List.of(1L), List.of(2L), List.of(3L));
@@ -205,7 +205,7 @@ class OutboxTest {
     }
 
     @Test
-    void leavesOutWhatNobodyWants() {
+    void discardsUnwantedMessages() {
         outbox.offer(number(0, 10, true), false);
         outbox.offer(number(1, 10, false), false);
         outbox.offer(number(2, 10, true), false);
@@ -250,7 +250,7 @@ class OutboxTest {
     }
 
     @Test
-    void doesNotNestSendsThatAreThroughAtOnce() {
+    void doesNotNestSynchronousSends() {
         line.atOnce = true;
         long[] next = {0};
         Outgoing[] chain = new Outgoing[1];
@@ -294,7 +294,7 @@ class OutboxTest {
             List<Object> urgent = new ArrayList<>();
             List<Object> pushed = new ArrayList<>();
             for (long i = 0; i < 300; i++) {
-                if (random.nextInt(3) == 0 && !tested.underWay.isEmpty()) {
+                if (random.nextInt(3) == 0 && !tested.inFlight.isEmpty()) {
                     tested.through();
                 } else {
                     boolean first = random.nextBoolean();
@@ -304,7 +304,7 @@ class OutboxTest {
                 }
                 tested.atOnce = random.nextInt(10) == 0;
             }
-            while (!tested.underWay.isEmpty()) {
+            while (!tested.inFlight.isEmpty()) {
                 tested.through();
             }
             List<Object> all = tested.all();
@@ -409,12 +409,12 @@ class OutboxTest {
                 if (random.nextInt(4) == 0) {
                     shared.flush();
                 }
-                if (random.nextInt(4) == 0 && !line.underWay.isEmpty()) {
+                if (random.nextInt(4) == 0 && !line.inFlight.isEmpty()) {
                     line.through();
                 }
             }
             shared.flush();
-            while (!line.underWay.isEmpty()) {
+            while (!line.inFlight.isEmpty()) {
                 line.through();
             }
             for (CountingRecipient to : offered.keySet()) {

@@ -54,7 +54,7 @@ public class TakeoverFilter extends HttpFilter {
                 new Handshake.Notes(header(request, "Origin"), header(request, "Host"), user);
         if (!to.settings().streams()
                 || !OriginRule.allows(to.settings(), notes)
-                || to.settings().secured() && user.isAnonymous()) {
+                || (to.settings().secured() && user.isAnonymous())) {
             chain.doFilter(request, response);
             return;
         }
@@ -94,7 +94,7 @@ public class TakeoverFilter extends HttpFilter {
      */
     private static boolean isCarried(String subprotocol, boolean isPage) {
         return subprotocol.equals(Subprotocols.BINARY)
-                || subprotocol.equals(Subprotocols.JSON) && isPage;
+                || (subprotocol.equals(Subprotocols.JSON) && isPage);
     }
 
     /**

@@ -37,6 +37,7 @@ public class AuthenticationFilter extends HttpFilter {
     /** Creates the filter for the container, which injects its fields. */
     public AuthenticationFilter() {}
 
+    @SuppressWarnings("UnnecessaryAssignment") // used without a container
     AuthenticationFilter(SessionPort port, TicketPort tickets) {
         this.port = port;
         this.tickets = tickets;

@@ -120,6 +120,7 @@ final class StreamOutput implements WriteListener {
     /**
      * Writes a message once the peer has read enough earlier ones. Takes ownership of the array.
      */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one send at a time
     void send(byte[] payload, Channel.Sent sent) {
         taken++;
         waiting.add(new Piece(data, payload, sent));
@@ -231,6 +232,7 @@ final class StreamOutput implements WriteListener {
         }
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one writing thread at a time
     private void complete(Piece piece) {
         current = null;
         if (piece.sent != NO_CALLBACK) {
@@ -242,10 +244,12 @@ final class StreamOutput implements WriteListener {
     /*
      * Liberty may become ready just as it answers false, and then skips the callback. The second call detects this.
      */
+    @SuppressWarnings("IdentityBinaryExpression") // the result can change between the calls
     private boolean isReady() {
         return stream.isReady() || stream.isReady();
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // Headroom allocates the exact size
     private @Nullable Piece next() {
         byte[] close = closePayload.getAndSet(null);
         if (close != null) {
@@ -304,7 +308,7 @@ final class StreamOutput implements WriteListener {
         frame[head + 1] = MessageType.FILLING;
         for (int i = 0; i < LENGTH_BYTES; i++) {
             int more = i < LENGTH_BYTES - 1 ? 0x80 : 0;
-            frame[head + 2 + i] = (byte) (length >>> 7 * i & 0x7F | more);
+            frame[head + 2 + i] = (byte) ((length >>> (7 * i) & 0x7F) | more);
         }
         return frame;
     }

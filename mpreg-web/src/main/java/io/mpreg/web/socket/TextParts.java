@@ -47,7 +47,8 @@ final class TextParts {
     }
 
     private boolean hasRoom() {
-        return bytes <= FrameDecoder.UNRESERVED_BYTES || bytes <= limit && receiver.reserve(bytes);
+        return bytes <= FrameDecoder.UNRESERVED_BYTES
+                || (bytes <= limit && receiver.reserve(bytes));
     }
 
     private void startSkipping() {

@@ -41,7 +41,7 @@ class TakeoverFilterTest {
     }
 
     @Test
-    void takesHandshakesForWhatMpregSpeaks() {
+    void takesHandshakesForSupportedSubprotocols() {
         handshake();
         assertThat(takes()).isTrue();
         headers.put("sec-websocket-protocol", "something, mpreg.v1.bin");

@@ -83,7 +83,10 @@ class AuthenticationFilterTest {
                             case "containsHeader" -> headers.containsKey(argument[0]);
                             case "setHeader" ->
                                     headers.put((String) argument[0], (String) argument[1]);
-                            case "setStatus" -> status = (Integer) argument[0];
+                            case "setStatus" -> {
+                                status = (Integer) argument[0];
+                                yield null;
+                            }
                             default -> throw new AssertionError(method);
                         });
     }
@@ -115,7 +118,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void whomTheContainerDoesNotKnowIsRefused() throws Exception {
+    void refusesUnknownUsers() throws Exception {
         enter(true);
         assertThat(passed).isNull();
         assertThat(status).isEqualTo(401);
@@ -123,7 +126,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void whomTheContainerKnowsEnters() throws Exception {
+    void admitsAuthenticatedUsers() throws Exception {
         containerAccepts = true;
         enter(true);
         assertThat(passed.getUserPrincipal().getName()).isEqualTo("ann");
@@ -143,7 +146,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void aTicketOfNobodyOrForAnotherPlaceIsWorthNothing() throws Exception {
+    void ignoresAnonymousTicketsAndTicketsOnOtherPaths() throws Exception {
         valid.put("t1", User.ANONYMOUS);
         query = "ticket=t1";
         enter(true);

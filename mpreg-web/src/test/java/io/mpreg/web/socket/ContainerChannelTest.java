@@ -28,7 +28,7 @@ class ContainerChannelTest {
 
     private final ArrayDeque<ByteBuffer> pings = new ArrayDeque<>();
     private boolean prompt;
-    private @Nullable SendHandler underWay;
+    private @Nullable SendHandler inFlight;
     private int through;
 
     @Test
@@ -83,10 +83,10 @@ class ContainerChannelTest {
                         throw new AssertionError(reason);
                     }
                 });
-        SendHandler waiting = underWay;
+        SendHandler waiting = inFlight;
         if (waiting != null) {
             assertThat(through).isEqualTo(before);
-            underWay = null;
+            inFlight = null;
             waiting.onResult(new SendResult());
         }
         assertThat(through).isEqualTo(before + 1);
@@ -102,7 +102,7 @@ class ContainerChannelTest {
                         if (prompt) {
                             handler.onResult(new SendResult());
                         } else {
-                            underWay = handler;
+                            inFlight = handler;
                         }
                     }
                     return null;

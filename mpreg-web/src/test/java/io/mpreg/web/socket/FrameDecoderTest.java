@@ -107,7 +107,7 @@ class FrameDecoderTest {
             int bytes = size < 1 << 16 ? Short.BYTES : Long.BYTES;
             frame.write(MASKED | (bytes == Short.BYTES ? 126 : 127));
             for (int i = bytes - 1; i >= 0; i--) {
-                frame.write((int) ((long) size >>> Byte.SIZE * i));
+                frame.write((int) ((long) size >>> (Byte.SIZE * i)));
             }
         }
         byte[] key = new byte[4];
@@ -120,7 +120,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void saysWithWhichCodeToCloseWhatIsWrong() {
+    void reportsTheCloseCodeOfEachViolation() {
         refuses(CloseCode.PROTOCOL_ERROR, "extension", frame(FINAL | 0x40 | Opcode.BINARY, 1));
         refuses(CloseCode.PROTOCOL_ERROR, "mask", new byte[] {(byte) 0x82, 0, 0, 0, 0, 0});
         refuses(CloseCode.PROTOCOL_ERROR, "opcode 3", frame(FINAL | 3, 1));
@@ -143,7 +143,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void leavesOutWhatIsTooLongAndGoesOnWithWhatComesBehind() throws ProtocolViolation {
+    void skipsAnOversizedMessageAndContinues() throws ProtocolViolation {
         byte[] long1 = new byte[MOST + 1];
         new Random(5).nextBytes(long1);
         byte[] short1 = new byte[10];
@@ -174,7 +174,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void leavesOutWhatTheNodeHasNoMemoryFor() throws ProtocolViolation {
+    void skipsAMessageWhenMemoryIsShort() throws ProtocolViolation {
         most = 10 << 20;
         memory = 1 << 20;
         byte[] payload = new byte[3 << 20];

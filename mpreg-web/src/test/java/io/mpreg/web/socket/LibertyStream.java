@@ -23,6 +23,7 @@ final class LibertyStream extends ServletOutputStream {
     private byte @Nullable [] pending;
     private byte[] rest = {};
     private int room;
+    private boolean misused;
     private boolean allowed;
     private boolean asked;
     private boolean broken;
@@ -83,18 +84,18 @@ final class LibertyStream extends ServletOutputStream {
     }
 
     @Override
-    public void setWriteListener(WriteListener told) {
-        listener = told;
+    public void setWriteListener(WriteListener events) {
+        listener = events;
     }
 
     @Override
     public void write(int b) {
-        throw new AssertionError("one by one");
+        misused = true;
     }
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-        assertThat(allowed).as("asked before").isTrue();
+        misused |= !allowed;
         allowed = false;
         if (broken) {
             throw new IOException("broken");
@@ -133,5 +134,10 @@ final class LibertyStream extends ServletOutputStream {
     private void put(byte[] bytes) {
         socket.writeBytes(bytes);
         room -= bytes.length;
+    }
+
+    /** Fails if the stream was misused. An assertion inside a write would be swallowed. */
+    void verify() {
+        assertThat(misused).as("wrote without isReady, or a single byte").isFalse();
     }
 }

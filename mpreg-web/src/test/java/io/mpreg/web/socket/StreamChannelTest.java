@@ -23,12 +23,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The events that a stream channel reports, and its close handshake. */
 class StreamChannelTest {
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     /** The number of events at the end of each batch of frames. */
     private final List<Integer> together = new ArrayList<>();
@@ -62,10 +63,10 @@ class StreamChannelTest {
                         (method, arguments) -> {
                             if (method.equals("together")) {
                                 ((Runnable) arguments[0]).run();
-                                together.add(told.size());
+                                together.add(events.size());
                                 return null;
                             }
-                            told.add(
+                            events.add(
                                     method
                                             + (arguments == null
                                                     ? ""
@@ -81,13 +82,13 @@ class StreamChannelTest {
     }
 
     @Test
-    void handsOverTogetherWhatCameTogether() {
+    void batchesTheFramesOfOneRead() {
         open();
         byte[] first = frame(Opcode.BINARY, new byte[100]);
         byte[] next = frame(Opcode.BINARY, new byte[50]);
         in.brings(ByteBuffer.allocate(first.length + next.length).put(first).put(next).array());
         in.brings(frame(Opcode.BINARY, new byte[10]));
-        assertThat(told).containsExactly("frame 100", "frame 50", "frame 10");
+        assertThat(events).containsExactly("frame 100", "frame 50", "frame 10");
         assertThat(together).containsExactly(2, 3);
     }
 
@@ -96,7 +97,7 @@ class StreamChannelTest {
         open();
         in.brings(frame(Opcode.BINARY, new byte[100]), frame(Opcode.PING, new byte[] {7}));
         in.brings(frame(Opcode.PONG, new byte[0]));
-        assertThat(told).containsExactly("frame 100", "pong");
+        assertThat(events).containsExactly("frame 100", "pong");
         assertThat(out.read(100)).containsExactly(0x80 | Opcode.PONG, 1, 7);
     }
 
@@ -105,30 +106,30 @@ class StreamChannelTest {
         open();
         in.brings(frame(Opcode.CLOSE, new byte[] {3, (byte) 0xE9}));
         assertThat(out.read(100)).containsExactly(0x80 | Opcode.CLOSE, 2, 3, 0xE9);
-        assertThat(told).containsExactly("closed closed by the client with 1001");
+        assertThat(events).containsExactly("closed closed by the client with 1001");
         assertThat(given).isTrue();
     }
 
     @Test
-    void answersAClosingFrameThatIsNoneWithACodeOfItsOwn() {
+    void answersAnInvalidCloseFrameWithAProtocolError() {
         open();
         in.brings(frame(Opcode.CLOSE, new byte[] {(byte) 0xAC, (byte) 0xD6}));
         byte[] said = out.read(200);
-        assertThat((said[2] & 0xFF) << Byte.SIZE | said[3] & 0xFF).isEqualTo(1002);
-        assertThat(told).hasSize(1);
+        assertThat((said[2] & 0xFF) << Byte.SIZE | (said[3] & 0xFF)).isEqualTo(1002);
+        assertThat(events).hasSize(1);
         due.remove().run();
         assertThat(given).isTrue();
     }
 
     @Test
-    void closesWhatIsNoFrameAndLooksAtNothingThatComesBehind() {
+    void closesOnAnInvalidFrameAndIgnoresLaterInput() {
         open();
         in.brings(new byte[] {(byte) 0xC2, (byte) 0x80, 0, 0, 0, 0});
         byte[] said = out.read(200);
-        assertThat((said[2] & 0xFF) << Byte.SIZE | said[3] & 0xFF).isEqualTo(1002);
+        assertThat((said[2] & 0xFF) << Byte.SIZE | (said[3] & 0xFF)).isEqualTo(1002);
         in.brings(frame(Opcode.BINARY, new byte[100]));
-        assertThat(told).hasSize(1);
-        assertThat(told.get(0)).contains("extension");
+        assertThat(events).hasSize(1);
+        assertThat(events.get(0)).contains("extension");
         assertThat(given).as("the other end has time to answer").isFalse();
         due.remove().run();
         assertThat(given).isTrue();
@@ -149,9 +150,9 @@ class StreamChannelTest {
         starting = true;
         open();
         byte[] said = out.read(200);
-        assertThat((said[2] & 0xFF) << Byte.SIZE | said[3] & 0xFF).isEqualTo(1013);
+        assertThat((said[2] & 0xFF) << Byte.SIZE | (said[3] & 0xFF)).isEqualTo(1013);
         in.brings(frame(Opcode.BINARY, new byte[100]));
-        assertThat(told).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
@@ -163,23 +164,23 @@ class StreamChannelTest {
     }
 
     @Test
-    void endsForWhoDoesNotTakeAFrameInItsTime() {
+    void failsOnSendTimeout() {
         open();
         Channel.Sent sent =
                 fake(
                         Channel.Sent.class,
                         (method, arguments) -> {
-                            told.add(method);
+                            events.add(method);
                             return null;
                         });
         for (int i = 0; i < 18; i++) {
             link.send(new byte[60_000], sent);
         }
-        assertThat(told).hasSize(18).containsOnly("sent");
+        assertThat(events).hasSize(18).containsOnly("sent");
         link.send(new byte[60_000], sent);
-        assertThat(told).as("more than who does not read gets").hasSize(18);
+        assertThat(events).as("more than who does not read gets").hasSize(18);
         due.remove().run();
-        assertThat(told).contains("failed java.io.IOException: a frame was not taken");
+        assertThat(events).contains("failed java.io.IOException: a frame could not be sent");
         assertThat(given).isTrue();
     }
 
@@ -187,8 +188,8 @@ class StreamChannelTest {
     void endsTheSessionWithTheConnection() throws Exception {
         open();
         in.listener.onAllDataRead();
-        assertThat(told).hasSize(1);
-        assertThat(told.get(0)).contains("cut the connection");
+        assertThat(events).hasSize(1);
+        assertThat(events.get(0)).contains("cut the connection");
         assertThat(given).isTrue();
     }
 
@@ -247,8 +248,8 @@ class StreamChannelTest {
         }
 
         @Override
-        public void setReadListener(ReadListener told) {
-            listener = told;
+        public void setReadListener(ReadListener events) {
+            listener = events;
         }
 
         @Override
@@ -275,5 +276,10 @@ class StreamChannelTest {
                         type.getClassLoader(),
                         new Class<?>[] {type},
                         (self, method, arguments) -> answers.to(method.getName(), arguments)));
+    }
+
+    @AfterEach
+    void verifyStream() {
+        out.verify();
     }
 }

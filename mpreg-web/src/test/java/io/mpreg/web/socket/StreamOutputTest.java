@@ -12,13 +12,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class StreamOutputTest {
 
+    private final List<LibertyStream> streams = new ArrayList<>();
+
     private static final int ROOM = 64 << 10;
 
-    private LibertyStream stream = new LibertyStream(ROOM);
+    private LibertyStream stream = newStream(ROOM);
     private StreamOutput output = output();
     private final List<Throwable> failures = new ArrayList<>();
     private int sent;
@@ -58,7 +61,7 @@ class StreamOutputTest {
     }
 
     @Test
-    void fillsABlockForWhoReadsTextsWithPongsThatAnswerNothing() {
+    void padsTextConnectionsWithUnsolicitedPongs() {
         for (int wanted = 0; wanted < 1_000; wanted++) {
             byte[] frames = StreamOutput.pongs(wanted);
             assertThat(frames.length).isEqualTo(wanted < 2 ? wanted + StreamOutput.BLOCK : wanted);
@@ -88,7 +91,7 @@ class StreamOutputTest {
     @Test
     void neverWaitsAndLosesNothingHoweverTheOtherEndReads() {
         for (int seed = 0; seed < 200; seed++) {
-            stream = new LibertyStream(ROOM);
+            stream = newStream(ROOM);
             output = output();
             received.clear();
             unread.reset();
@@ -98,7 +101,7 @@ class StreamOutputTest {
             for (int i = 0; i < 60; i++) {
                 // Messages are sent one at a time, control frames at any time.
                 if (sent == all.size()) {
-                    byte[] next = bytes(random.nextInt(1 << 4 + random.nextInt(14)), i);
+                    byte[] next = bytes(random.nextInt(1 << (4 + random.nextInt(14))), i);
                     all.add(next);
                     send(next.clone());
                 }
@@ -122,9 +125,9 @@ class StreamOutputTest {
     }
 
     @Test
-    void keepsFramesForWhoDoesNotReadAndGoesOnWhenItHas() {
+    void holdsFramesUntilThePeerReads() {
         int room = 4 << 20;
-        stream = new LibertyStream(room);
+        stream = newStream(room);
         output = output();
         answers = false;
         for (int i = 0; i < 40; i++) {
@@ -145,7 +148,7 @@ class StreamOutputTest {
     }
 
     @Test
-    void fillsNothingUpForWhoReadsAtOnce() {
+    void doesNotPadForAFastReader() {
         for (int i = 0; i < 5_000; i++) {
             send(bytes(120, i));
             read(ROOM);
@@ -155,7 +158,7 @@ class StreamOutputTest {
     }
 
     @Test
-    void keepsWhatIsNoBlockUntilThePongThatIsExpected() {
+    void keepsAPartialBlockUntilThePong() {
         answers = false;
         int count = 0;
         do {
@@ -185,8 +188,8 @@ class StreamOutputTest {
     }
 
     @Test
-    void answersTheLastPingOfThoseWhoDoNotReadAnswers() {
-        stream = new LibertyStream(40 << 10);
+    void answersOnlyTheLastPingOfAStalledPeer() {
+        stream = newStream(40 << 10);
         output = output();
         send(bytes(ROOM, 1));
         for (int i = 0; i < 1000; i++) {
@@ -199,14 +202,14 @@ class StreamOutputTest {
     }
 
     @Test
-    void endsWhenWhatIsUnderWayIsWritten() {
+    void endsAfterTheWriteInFlight() {
         boolean[] ended = {false};
-        stream = new LibertyStream(40 << 10);
+        stream = newStream(40 << 10);
         output = output();
         send(bytes(ROOM, 1));
         send(bytes(10, 2));
         output.end(() -> ended[0] = true);
-        assertThat(ended[0]).as("a block is under way").isFalse();
+        assertThat(ended[0]).as("a block is in flight").isFalse();
         for (int i = 0; i < 5; i++) {
             read(ROOM);
         }
@@ -217,7 +220,7 @@ class StreamOutputTest {
     }
 
     @Test
-    void tellsOnceThatTheStreamIsBroken() {
+    void reportsOnceThatTheStreamIsBroken() {
         boolean[] ended = {false};
         send(bytes(10, 1));
         stream.breaks();
@@ -240,7 +243,7 @@ class StreamOutputTest {
             assertThat(bytes).isIn(wanted, wanted + StreamOutput.BLOCK);
             assertThat(frame[0]).isEqualTo((byte) 0x82);
             int head = (frame[1] & 0x7F) < 126 ? 2 : 4;
-            int length = head == 2 ? frame[1] : (frame[2] & 0xFF) << Byte.SIZE | frame[3] & 0xFF;
+            int length = head == 2 ? frame[1] : (frame[2] & 0xFF) << Byte.SIZE | (frame[3] & 0xFF);
             assertThat(length).isEqualTo(bytes - head);
             BinaryReader in = new BinaryReader(Arrays.copyOfRange(frame, head, bytes));
             assertThat(in.next()).isEqualTo(MessageType.FILLING);
@@ -263,7 +266,7 @@ class StreamOutputTest {
             if (more > 0) {
                 size = 0;
                 for (int i = 0; i < more; i++) {
-                    size = size << Byte.SIZE | bytes[at + 2 + i] & 0xFF;
+                    size = size << Byte.SIZE | (bytes[at + 2 + i] & 0xFF);
                 }
             }
             head += more;
@@ -310,5 +313,16 @@ class StreamOutputTest {
             bytes[0] = (byte) (seed | 2);
         }
         return bytes;
+    }
+
+    private LibertyStream newStream(int room) {
+        LibertyStream made = new LibertyStream(room);
+        streams.add(made);
+        return made;
+    }
+
+    @AfterEach
+    void verifyStreams() {
+        streams.forEach(LibertyStream::verify);
     }
 }

@@ -14,7 +14,7 @@ class TextPartsTest {
 
     private static final int MOST = 1_000_000;
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private long memory = Long.MAX_VALUE;
     private long held;
 
@@ -30,12 +30,12 @@ class TextPartsTest {
                                         return held <= memory;
                                     }
                                     case "frame" ->
-                                            told.add(
+                                            events.add(
                                                     new String(
                                                             (byte[]) arguments[0],
                                                             StandardCharsets.UTF_8));
                                     case "skipped" ->
-                                            told.add(
+                                            events.add(
                                                     ((byte[]) arguments[0]).length
                                                             + " of "
                                                             + arguments[1]);
@@ -52,26 +52,26 @@ class TextPartsTest {
         texts.take("t", false);
         texts.take("w\u00f6", false);
         texts.take("", true);
-        assertThat(told).containsExactly("one", "tw\u00f6");
+        assertThat(events).containsExactly("one", "tw\u00f6");
     }
 
     @Test
-    void leavesOutWhatIsTooLongAndGoesOn() {
+    void skipsAnOversizedText() {
         for (int i = 0; i < 100; i++) {
             texts.take("x".repeat(20_000), i == 99);
             assertThat(held).isLessThanOrEqualTo(MOST);
         }
         texts.take("next", true);
-        assertThat(told).containsExactly("4096 of 2000000", "next");
+        assertThat(events).containsExactly("4096 of 2000000", "next");
         assertThat(held).isZero();
     }
 
     @Test
-    void leavesOutWhatTheNodeHasNoMemoryFor() {
+    void skipsAMessageWhenMemoryIsShort() {
         memory = 300_000;
         for (int i = 0; i < 20; i++) {
             texts.take("x".repeat(20_000), i == 19);
         }
-        assertThat(told).containsExactly("4096 of 400000");
+        assertThat(events).containsExactly("4096 of 400000");
     }
 }

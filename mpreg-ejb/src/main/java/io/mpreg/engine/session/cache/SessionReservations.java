@@ -65,7 +65,7 @@ final class SessionReservations implements AutoCloseable {
 
     private void removeEldest(List<Held> ended) {
         Iterator<Held> eldest = open.values().iterator();
-        while (open.size() > MAX_RESERVATIONS || characters > MAX_CHARACTERS && open.size() > 1) {
+        while (open.size() > MAX_RESERVATIONS || (characters > MAX_CHARACTERS && open.size() > 1)) {
             Held held = eldest.next();
             eldest.remove();
             characters -= held.characters();

@@ -68,7 +68,7 @@ public final class PendingReply implements Outgoing {
     /** Replies with success. The fields alternate between names and values. */
     public void ok(@Nullable Object... fields) {
         if (REPLY.compareAndSet(this, null, fields)) {
-            long sum = ENVELOPE + id.length();
+            long sum = (long) ENVELOPE + id.length();
             for (Object field : fields) {
                 sum += SizeEstimate.of(field);
             }

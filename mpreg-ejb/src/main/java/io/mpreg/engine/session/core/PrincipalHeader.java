@@ -11,11 +11,13 @@ import io.mpreg.api.topic.Publication;
  */
 public record PrincipalHeader(String principal) {
 
+    @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
     public Publication stamp(Publication publication) {
         Headers signed = stamp(publication.headers());
         return signed == publication.headers() ? publication : publication.headers(signed);
     }
 
+    @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
     public QueueMessage stamp(QueueMessage message) {
         Headers signed = stamp(message.headers());
         return signed == message.headers() ? message : message.headers(signed);

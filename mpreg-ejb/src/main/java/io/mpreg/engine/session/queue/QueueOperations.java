@@ -303,7 +303,7 @@ public final class QueueOperations {
         private long left;
 
         ReplyPage(SessionCore session) {
-            left = Math.min(PAGE, session.host().settings().maxReply()) - ENVELOPE;
+            left = (long) Math.min(PAGE, session.host().settings().maxReply()) - ENVELOPE;
         }
 
         boolean add(Map<String, Object> message) {

@@ -56,32 +56,6 @@ public record SessionSettings(
         }
     }
 
-    /** Creates settings with the default limit of registrations. */
-    public SessionSettings(
-            int maxPayload,
-            int maxFrame,
-            int maxPatterns,
-            Duration heartbeat,
-            int missedBeats,
-            int openRequests,
-            int malformedFrames,
-            int windowBytes,
-            OutboxSettings outbox,
-            LinkSettings links) {
-        this(
-                maxPayload,
-                maxFrame,
-                maxPatterns,
-                heartbeat,
-                missedBeats,
-                openRequests,
-                REGISTRATIONS,
-                malformedFrames,
-                windowBytes,
-                outbox,
-                links);
-    }
-
     /**
      * Returns the size limit of replies: the frame limit, or more if the largest payload needs it.
      * Non-JSON payloads grow by a third.

@@ -100,7 +100,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     @Override
     protected boolean wants(UnifiedMessage message) {
         Successor by = successor;
-        return live || by != null && by.covers(message) && by.feed.wants(message);
+        return live || (by != null && by.covers(message) && by.feed.wants(message));
     }
 
     @Override

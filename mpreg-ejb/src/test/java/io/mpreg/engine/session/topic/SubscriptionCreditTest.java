@@ -18,7 +18,7 @@ class SubscriptionCreditTest {
     }
 
     @Test
-    void neverExceedsWhatTheClientAllows() {
+    void neverExceedsTheCredit() {
         SubscriptionCredit allowance = new SubscriptionCredit(OptionalInt.of(3));
         assertThat(allowance.grant(() -> 8)).isEqualTo(3);
         allowance.left(3);
@@ -29,7 +29,7 @@ class SubscriptionCreditTest {
 
     /** Messages that leave during a grant still count, so an empty window never stalls. */
     @Test
-    void doesNotStopWhenAllLeavesDuringALook() {
+    void doesNotStallWhenTheWindowEmptiesDuringAGrant() {
         for (long seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
             SubscriptionCredit allowance = new SubscriptionCredit(OptionalInt.empty());

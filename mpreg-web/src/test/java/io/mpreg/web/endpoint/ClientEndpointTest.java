@@ -1,0 +1,96 @@
+package io.mpreg.web.endpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.ejb.session.Peer;
+import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.ejb.session.User;
+import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import jakarta.websocket.CloseReason;
+import jakarta.websocket.RemoteEndpoint;
+import jakarta.websocket.Session;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+
+/** The endpoint opens a session only for acceptable clients. */
+class ClientEndpointTest {
+
+    private static final User ANN = new User("ann", Set.of());
+
+    private final List<Integer> closeCodes = new ArrayList<>();
+    private final List<Peer> opened = new ArrayList<>();
+    private boolean starting;
+
+    @Test
+    void opensASessionForAnAuthenticatedUser() {
+        assertThat(accepts(Subprotocols.JSON, "http://node", ANN)).isTrue();
+        assertThat(opened).containsExactly(new Peer("1", Subprotocols.JSON, "ann", Set.of()));
+        assertThat(closeCodes).isEmpty();
+    }
+
+    @Test
+    void refusesWithTheMatchingCloseCode() {
+        assertThat(accepts("", "http://node", ANN)).isFalse();
+        assertThat(accepts(Subprotocols.JSON, "http://other", ANN)).isFalse();
+        assertThat(accepts(Subprotocols.JSON, "http://node", User.ANONYMOUS)).isFalse();
+        starting = true;
+        assertThat(accepts(Subprotocols.BINARY, "", ANN)).isFalse();
+        assertThat(closeCodes).containsExactly(1002, 1008, 1008, 1013);
+        assertThat(opened).isEmpty();
+    }
+
+    private boolean accepts(String subprotocol, String origin, User user) {
+        Session socket =
+                fake(
+                        Session.class,
+                        (method, arguments) ->
+                                switch (method) {
+                                    case "getNegotiatedSubprotocol" -> subprotocol;
+                                    case "getId" -> "1";
+                                    case "getAsyncRemote" ->
+                                            fake(RemoteEndpoint.Async.class, (m, a) -> null);
+                                    case "close" ->
+                                            closeCodes.add(
+                                                    ((CloseReason) arguments[0])
+                                                            .getCloseCode()
+                                                            .getCode());
+                                    default -> null;
+                                });
+        return ClientEndpoint.accept(
+                        socket, new Handshake.Notes(origin, "node", user), new SecuredPort())
+                != null;
+    }
+
+    private final class SecuredPort implements SessionPort {
+        @Override
+        public SocketSettings settings() {
+            return new SocketSettings(1024, Duration.ofSeconds(1), Set.of(), true, false);
+        }
+
+        @Override
+        public FrameReceiver open(Peer peer, Channel channel) {
+            if (starting) {
+                throw MpregException.of(ErrorCode.UNAVAILABLE, "starting");
+            }
+            opened.add(peer);
+            return fake(FrameReceiver.class, (method, arguments) -> null);
+        }
+    }
+
+    private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (self, method, arguments) -> answers.apply(method.getName(), arguments)));
+    }
+}
