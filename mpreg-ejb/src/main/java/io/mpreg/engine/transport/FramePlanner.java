@@ -115,7 +115,8 @@ final class FramePlanner {
     }
 
     private static boolean canCarry(Push push, UnifiedMessage message) {
-        return push.message().id() == message.id()
+        // The id alone is not enough: a publisher may use one id for different messages.
+        return push.message().equals(message)
                 && !push.replayed()
                 && push.recipientCount() < MAX_RECIPIENTS
                 && push.recipients().get(0).isJoinable();
