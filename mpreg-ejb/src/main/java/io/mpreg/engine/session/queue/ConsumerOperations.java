@@ -62,13 +62,13 @@ public final class ConsumerOperations {
                         prefetch,
                         false,
                         fields.flag("exclusive", false));
-        ConsumerFeed before = consumers.remove(id);
+        Consumer consumer = session.client().queues().<Payload>consume(spec, Payload.class, feed);
+        feed.attach(consumer, prefetch);
+        // Replace only now, so that a refused request leaves the existing consumer intact.
+        ConsumerFeed before = consumers.put(id, feed);
         if (before != null) {
             before.abort();
         }
-        Consumer consumer = session.client().queues().<Payload>consume(spec, Payload.class, feed);
-        feed.attach(consumer, prefetch);
-        consumers.put(id, feed);
         if (prefetch > 0) {
             answer.ok("consumer", id, "prefetch", prefetch);
         } else {
