@@ -27,9 +27,19 @@ class ContainerChannelTest {
     private final List<String> sent = new ArrayList<>();
 
     private final ArrayDeque<ByteBuffer> pings = new ArrayDeque<>();
+    private final List<Integer> bufferLimits = new ArrayList<>();
     private boolean prompt;
     private @Nullable SendHandler inFlight;
     private int through;
+
+    @Test
+    void raisesTheContainersLimitsAboveALargeFrameLimit() {
+        int maxFrame = 100 << 20;
+        new ContainerChannel(
+                        socket(), new ChannelOptions("p", true, maxFrame, Duration.ofSeconds(1)))
+                .open(channel -> fake(FrameReceiver.class, (called, with) -> null));
+        assertThat(bufferLimits).hasSize(2).allMatch(limit -> limit > maxFrame);
+    }
 
     @Test
     void leavesAllToAContainerThatSendsAtOnce() {
@@ -137,6 +147,8 @@ class ContainerChannelTest {
                 Session.class,
                 (method, arguments) ->
                         switch (method) {
+                            case "setMaxTextMessageBufferSize", "setMaxBinaryMessageBufferSize" ->
+                                    bufferLimits.add((Integer) arguments[0]);
                             case "getAsyncRemote" -> later();
                             case "getBasicRemote" -> now();
                             default -> null;
