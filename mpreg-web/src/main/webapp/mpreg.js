@@ -1,6 +1,6 @@
 /**
  * MPREG for browsers, and for everything else that has a WebSocket: topics, queues, calls and cache of a node over one
- * connection. It reconnects by itself and puts subscriptions, consumers and functions in place again.
+ * connection. It reconnects by itself and restores subscriptions, consumers and functions.
  *
  *     import { connect } from "/mpreg/mpreg.js";
  *     const mpreg = await connect();
@@ -16,34 +16,34 @@ const SUBPROTOCOL = "mpreg.v1.json";
 const UNAVAILABLE = "MPREG-1503";
 const TIMED_OUT = "MPREG-1408";
 const TOO_LARGE = "MPREG-1413";
-/** Requests gather in a frame up to so many characters. */
+/** The size up to which requests are batched in one frame, in characters. */
 const BATCH_CHARACTERS = 16_384;
 const MISSED_BEATS = 3;
-/** The longest time that a timer of JavaScript takes; it fires at once for a longer one. */
-const LONGEST_TIMER = 2 ** 31 - 1;
-/** A hundred years, which the node takes for ever; JSON has no infinity. */
+/** The longest delay of a JavaScript timer; a longer one fires at once. */
+const MAX_TIMER_MS = 2 ** 31 - 1;
+/** A hundred years, which the node treats as unlimited; JSON has no infinity. */
 const EVER_MS = 36_500 * 86_400_000;
-/** How many characters an id may have. */
-const LONGEST_ID = 256;
+/** The length limit of an id, in characters. */
+const MAX_ID_LENGTH = 256;
 /** Operations that carry a correlation id. */
 const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|cache\..+)$/;
 
-/** The correlation id under which the code that runs at present sends; see {@link correlated}. */
+/** The correlation id of the running code; see {@link correlated}. */
 let correlation;
 
 /**
- * Runs an action under a correlation id: what it sends before its first `await`, and names none itself, carries the id.
- * Callbacks of subscriptions, consumers and functions run like this under the id of what came. Behind an `await`, call
+ * Runs an action under a correlation id. Requests before its first `await` carry the id, unless they have their own.
+ * Callbacks of subscriptions, consumers and functions run under the id of their message or call. After an `await`, call
  * this again, or give `correlationId` among the options.
  *
  * @template T
  * @param {string|undefined} correlationId
  * @param {() => T} action
- * @returns {T} what the action returns
+ * @returns {T} the action's result
  */
 export function correlated(correlationId, action) {
   const before = correlation;
-  correlation = correlationId?.length <= LONGEST_ID ? correlationId : undefined;
+  correlation = correlationId?.length <= MAX_ID_LENGTH ? correlationId : undefined;
   try {
     return action();
   } finally {
@@ -54,12 +54,12 @@ export function correlated(correlationId, action) {
 /**
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
- * @property {number} [timeoutMs] how long a request may take; 30 000 unless set
- * @property {number} [patienceMs] how long a request waits for a connection; 10 000 unless set
- * @property {number} [heartbeatMs] the time between two signs of life; 20 000 unless set
+ * @property {number} [timeoutMs] the request timeout; 30 000 unless set
+ * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
+ * @property {number} [heartbeatMs] the time between two pings; 20 000 unless set
  * @property {number} [firstRetryMs] the wait before the first new attempt to connect; 200 unless set
  * @property {number} [longestRetryMs] the longest such wait; 10 000 unless set
- * @property {number} [openRequests] how many requests may wait for replies; 10 000 unless set
+ * @property {number} [openRequests] the limit of requests in flight; 10 000 unless set
  * @property {() => Promise<string>} [ticket] gets a ticket for each connection, where the node is secured: {@link ticket}
  * @property {typeof WebSocket} [WebSocket] the WebSocket to use, where there is no global one
  */
@@ -85,7 +85,7 @@ export function correlated(correlationId, action) {
  * @property {number} attempt 1 for the first one
  * @property {string} timestamp
  * @property {() => Promise<boolean>} ack acknowledges it; false if it was settled before
- * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER", delayMs?: number, reason?: string}) => Promise<any>} nack refuses it
+ * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER", delayMs?: number, reason?: string}) => Promise<any>} nack rejects it
  * @property {(ms: number) => Promise<any>} extend allows more time
  */
 
@@ -98,26 +98,26 @@ export function correlated(correlationId, action) {
  * @property {string} command
  * @property {string} requestId
  * @property {string} idempotencyKey
- * @property {number} deadlineMs milliseconds left when it came
+ * @property {number} deadlineMs the remaining time on arrival
  * @property {AbortSignal} signal aborted when the caller gives up
- * @property {(percent: number, step?: string) => Promise<any>} progress tells how far it is
+ * @property {(percent: number, step?: string) => Promise<any>} progress reports progress
  */
 
 /**
  * @typedef {object} WarmUp
- * @property {number} keys how many there are to do
- * @property {number} loaded how many were loaded
- * @property {number} present how many had a value already
- * @property {Record<string, any>} failures why a key has none now
+ * @property {number} keys the number of distinct keys
+ * @property {number} loaded the number of keys loaded
+ * @property {number} present the number of keys that already had a value
+ * @property {Record<string, any>} failures the error of each key that failed
  */
 
 /**
  * @typedef {object} Registration
  * @property {string} id
- * @property {() => Promise<any>} close takes it back
+ * @property {() => Promise<any>} close ends the registration
  */
 
-/** What a node refuses, or what keeps a request from its node. */
+/** A refusal by the node, or a failure to reach it. */
 export class MpregError extends Error {
   /**
    * @param {string} code a stable code such as `MPREG-1404`
@@ -133,7 +133,7 @@ export class MpregError extends Error {
 }
 
 /**
- * Connects to a node; resolves when the connection is there for the first time.
+ * Connects to a node; resolves once the first connection is open.
  *
  * @param {string|URL} [url] `ws://HOST:PORT/mpreg/ws`; the node that this module came from unless given
  * @param {Options} [options]
@@ -151,7 +151,7 @@ export async function connect(url, options = {}) {
 }
 
 /**
- * A ticket of the node that this module came from, for the user of this page: give this function as
+ * Fetches a ticket for the user of this page from the node that served this module. Pass this function as
  * option `ticket`.
  *
  * @returns {Promise<string>}
@@ -164,18 +164,18 @@ export async function ticket() {
   return (await answer.json()).ticket;
 }
 
-/* Runs an action after any time, also an infinite one; returns what takes it back. */
+/* Runs an action after a delay of any length, even infinite. Returns a function that cancels it. */
 function after(ms, action) {
   let timer;
   const wait = (left) => {
-    const part = Math.min(left, LONGEST_TIMER);
+    const part = Math.min(left, MAX_TIMER_MS);
     timer = setTimeout(() => (left > part ? wait(left - part) : action()), part);
   };
   wait(Number(ms));
   return () => clearTimeout(timer);
 }
 
-/* A message that was given none is known by its own id. */
+/* A message without a correlation id uses its message id. */
 function correlationOf(message) {
   return message.headers?.correlationId ?? message.messageId;
 }
@@ -198,19 +198,19 @@ export class Mpreg {
   #heard = false;
   #retry = () => {};
   #heartbeat = () => {};
-  /** Why there is no connection. */
-  #trouble = "it has not answered yet";
-  /** How many bytes of a frame the node takes. */
+  /** The reason for having no connection. */
+  #lastFailure = "it has not answered yet";
+  /** The node's frame limit, in bytes. */
   #frameBytes = Infinity;
-  /** Texts of requests that leave as soon as the present task is over. */
+  /** Encoded requests, sent when the current task ends. */
   #outgoing = [];
   /** Requests by id; those that were sent have `sent`. */
   #requests = new Map();
-  /** What is put in place again on each connection, by kind and id. */
+  /** The registrations that are restored on each connection, by kind and id. */
   #subscriptions = new Map();
   #consumers = new Map();
   #functions = new Map();
-  /** Functions by the id that the present connection knows them by. */
+  /** Functions by their provider id on the current connection. */
   #providers = new Map();
   #running = new Map();
   #listeners = new Set();
@@ -239,10 +239,10 @@ export class Mpreg {
   }
 
   /**
-   * Tells every change of the state from now on.
+   * Notifies a listener of every later change of state.
    *
    * @param {(state: string) => void} listener
-   * @returns {() => void} ends the telling
+   * @returns {() => void} removes the listener
    */
   onState(listener) {
     this.#listeners.add(listener);
@@ -256,13 +256,13 @@ export class Mpreg {
     }
     this.#change("closed");
     this.#retry();
-    this.#quiet();
+    this.#stopHeartbeat();
     this.#socket?.close(1000, "");
     this.#socket = null;
     this.#failAll(() => true, "the client is closed");
     this.#abortAll();
     for (const subscription of [...this.#subscriptions.values()]) {
-      this.#over(subscription, null);
+      this.#endSubscription(subscription, null);
     }
     for (const kept of [this.#subscriptions, this.#consumers, this.#functions]) {
       kept.clear();
@@ -270,7 +270,7 @@ export class Mpreg {
   }
 
   /**
-   * One operation of the protocol.
+   * Sends any operation of the protocol.
    *
    * @param {string} op
    * @param {Record<string, any>} [fields]
@@ -281,7 +281,7 @@ export class Mpreg {
     return this.#request(op, fields, options);
   }
 
-  /* `placed` is called at once when the node agrees, before anything that comes behind its reply. */
+  /* `placed` is called synchronously on success, before any frame that follows the reply. */
   #request(op, fields, options, placed) {
     if (this.#state === "closed") {
       return Promise.reject(new MpregError(UNAVAILABLE, "the client is closed"));
@@ -312,7 +312,7 @@ export class Mpreg {
   /**
    * Subscribes to patterns. `ended` resolves when the subscription ends: with null if you ended or replaced it, with an
    * {@link MpregError} if the node did: its policy is DISCONNECT and its callback too slow (`MPREG-1429`), or another one
-   * has taken its durable name (`MPREG-1409`). It is not put in place again then.
+   * has taken its durable name (`MPREG-1409`). It is not restored then.
    *
    * @param {string|string[]} patterns
    * @param {(message: Message) => void} callback
@@ -328,7 +328,7 @@ export class Mpreg {
       last: null,
       over: false,
       former: before,
-      // The end of another one under this id may be on its way.
+      // The tag identifies this subscription: the end of an earlier one with this id may be in flight.
       fields: { ...options, subscription: id, patterns: [].concat(patterns), tag: this.#name("t") },
     };
     const ended = new Promise((resolve) => (subscription.resolve = resolve));
@@ -341,7 +341,7 @@ export class Mpreg {
       this.#putBack(this.#subscriptions, id, subscription, before?.over ? undefined : before);
       throw failure;
     }
-    this.#over(before, null);
+    this.#endSubscription(before, null);
     return {
       id,
       ended,
@@ -351,14 +351,14 @@ export class Mpreg {
         if (this.#subscriptions.get(id) !== subscription) {
           return false;
         }
-        this.#over(subscription, null);
-        return this.#takeBack("unsubscribe", { subscription: id });
+        this.#endSubscription(subscription, null);
+        return this.#unregister("unsubscribe", { subscription: id });
       },
     };
   }
 
   /**
-   * The newest message of each topic that matches.
+   * Returns the newest message of each matching topic.
    *
    * @param {string} pattern
    * @param {{limit?: number}} [options]
@@ -400,7 +400,7 @@ export class Mpreg {
   }
 
   /**
-   * Cancels a request that runs.
+   * Cancels a running request.
    *
    * @param {string} requestId
    * @returns {Promise<boolean>}
@@ -410,7 +410,7 @@ export class Mpreg {
   }
 
   /**
-   * Provides a function. What the handler returns, or what its promise yields, is the value; what it throws fails the
+   * Provides a function. The handler returns the value, or a promise of it. An exception fails the
    * command.
    *
    * @param {string} name
@@ -440,7 +440,7 @@ export class Mpreg {
         }
         this.#functions.delete(key);
         this.#providers.delete(provided.provider);
-        await this.#takeBack("rpc.unregister", { provider: provided.provider });
+        await this.#unregister("rpc.unregister", { provider: provided.provider });
         return true;
       },
     };
@@ -449,7 +449,7 @@ export class Mpreg {
   // ---- queues
 
   /**
-   * Makes a queue; false if it exists already.
+   * Creates a queue; false if it exists already.
    *
    * @param {string} queue
    * @param {Record<string, any>} [settings] see `queue.create`
@@ -485,7 +485,7 @@ export class Mpreg {
 
   /**
    * Consumes from a queue. Each delivery is to be settled by `ack` or `nack`, unless `autoAck` is set; one whose callback
-   * throws is refused. A closed consumer may still settle what it has got. `ended` resolves when the consumer ends: with null
+   * throws is rejected. A closed consumer may still settle its deliveries. `ended` resolves when the consumer ends: with null
    * if you closed or replaced it, with an error if its queue was deleted.
    *
    * @param {string} queue
@@ -515,7 +515,7 @@ export class Mpreg {
           return false;
         }
         this.#consumers.delete(id);
-        await this.#takeBack("queue.cancel", { consumer: id });
+        await this.#unregister("queue.cancel", { consumer: id });
         consumer.resolve(null);
         return true;
       },
@@ -531,7 +531,7 @@ export class Mpreg {
    */
   cache(region) {
     const ask = (op, fields = {}) => this.request(`cache.${op}`, { ...fields, region });
-    /* What is written or invalidated while its value is loaded is not kept: the node reserves the place. */
+    /* The reservation makes the node discard a value whose key was written or invalidated during the load. */
     const loaded = async (key, load, options, reservation) => {
       try {
         const value = await load(key);
@@ -556,19 +556,19 @@ export class Mpreg {
       return { value: found.value, stored: false };
     };
     return {
-      /** The value of a key; undefined if there is none. @param {string} key */
+      /** Returns the value of a key, or undefined. @param {string} key */
       get: async (key) => {
         const reply = await ask("get", { key });
         return reply.found ? reply.value : undefined;
       },
-      /** The value of a key and what is known about it; undefined if there is none. @param {string} key */
+      /** Returns the value of a key with its metadata, or undefined. @param {string} key */
       entry: async (key) => {
         const reply = await ask("get", { key, metadata: true });
         return reply.found ? { value: reply.value, metadata: reply.metadata } : undefined;
       },
       /**
-       * The value of a key; if there is none, it is loaded and kept. An entry older than the region's `refreshAfterMs` is
-       * loaded anew meanwhile.
+       * Returns the value of a key, loading and storing it on a miss. An entry older than the region's `refreshAfterMs` is
+       * reloaded in the background.
        *
        * @param {string} key
        * @param {(key: string) => any} load makes the value
@@ -577,9 +577,9 @@ export class Mpreg {
       getOrLoad: async (key, load, options) => (await lookUp(key, load, options)).value,
       /** @param {string} key @param {any} value @param {{ttlMs?: number, tags?: string[], dependsOn?: string[], ifAbsent?: boolean}} [options] */
       put: (key, value, options = {}) => ask("put", { ...options, key, value }),
-      /** Whether there was one. @param {string} key */
+      /** Removes an entry and returns whether it existed. @param {string} key */
       remove: async (key) => (await ask("remove", { key })).removed,
-      /** How many went. @param {string | {key?: string, pattern?: string, tag?: string, dependency?: string}} what a key, or what else */
+      /** Returns the number of invalidated entries. @param {string | {key?: string, pattern?: string, tag?: string, dependency?: string}} what a key, or a selector */
       invalidate: async (what) =>
         (await ask("invalidate", typeof what === "string" ? { key: what } : what)).invalidated,
       /** @param {string} key @param {string} operation @param {{expected?: any, value?: any}} [operands] */
@@ -589,7 +589,7 @@ export class Mpreg {
       /** @param {{pattern?: string, limit?: number, cursor?: string}} [options] */
       scan: (options = {}) => ask("scan", options),
       /**
-       * Loads the values of those keys that have none, several at the same time. A key for which that fails keeps no other
+       * Loads the missing keys, several at a time. A failed key does not stop the others
        * from being loaded.
        *
        * @param {Iterable<string>} keys
@@ -617,28 +617,28 @@ export class Mpreg {
         await Promise.all(Array.from({ length: Math.max(1, parallelism) }, lane));
         return state;
       },
-      /** Fetches what another node has of a replicated region. @returns {Promise<{peer?: string, fetched: number, entries: number}>} */
+      /** Fetches another node's entries of a replicated region. @returns {Promise<{peer?: string, fetched: number, entries: number}>} */
       warmFromPeers: () => ask("warm"),
       /**
-       * Compares what the nodes have of the region.
+       * Compares the region between nodes.
        *
-       * @param {{repair?: boolean}} [options] whether to mend what differs
+       * @param {{repair?: boolean}} [options] whether to repair differences
        * @returns {Promise<{keys: number, agrees: boolean, differences: {key: string, kind: string, node: string}[], more: boolean, repaired: number, nodes: Record<string, number>, silent: string[]}>}
        */
       check: (options = {}) => ask("check", options),
       clear: async () => (await ask("clear")).cleared,
-      /** Removes the region with its entries and settings; whether the node had it. */
+      /** Removes the region with its entries and settings, and returns whether it existed. */
       removeRegion: async () => (await ask("region.remove")).removed,
       stats: () => ask("stats"),
     };
   }
 
-  // ---- looking at the node
+  // ---- monitor and routing
 
   /**
-   * What happened to something, in causal order.
+   * Returns the events of a timeline, in causal order.
    *
-   * @param {string | {correlationId?: string, messageId?: string, trackingId?: string}} what a correlation id, or what else
+   * @param {string | {correlationId?: string, messageId?: string, trackingId?: string}} what a correlation id, or a selector
    * @returns {Promise<any[]>}
    */
   async timeline(what) {
@@ -646,31 +646,31 @@ export class Mpreg {
   }
 
   /**
-   * Who would receive a message on a topic, and why.
+   * Returns the receivers of a message on a topic, with reasons.
    *
    * @param {string} topic
-   * @param {{kind?: string, guarantee?: string}} [options] a publication without guarantee unless told
+   * @param {{kind?: string, guarantee?: string}} [options] a publication without guarantee by default
    */
   explain(topic, options = {}) {
     return this.request("route.explain", { ...options, topic });
   }
 
   /**
-   * Limits the ways that messages on some topics take.
+   * Creates or replaces a routing policy.
    *
    * @param {{policy: string, pattern: string, kinds?: string[], priorities?: string[], preferLocal?: boolean, maxHops?: number, maxLatencyMs?: number, maxCost?: number, minReliability?: number, order?: number}} policy
-   * @returns {Promise<boolean>} whether there was none of that name
+   * @returns {Promise<boolean>} whether the policy is new
    */
   async putRoutePolicy(policy) {
     return (await this.request("route.policy.put", policy)).created;
   }
 
-  /** @returns {Promise<boolean>} whether there was one */
+  /** @returns {Promise<boolean>} whether the policy existed */
   async removeRoutePolicy(policy) {
     return (await this.request("route.policy.remove", { policy })).removed;
   }
 
-  /** @returns {Promise<any[]>} the policies of the node, in the order in which they are asked */
+  /** @returns {Promise<any[]>} the node's policies, in the order of evaluation */
   async routePolicies() {
     return (await this.request("route.policies")).policies;
   }
@@ -687,8 +687,8 @@ export class Mpreg {
     }
   }
 
-  /* Without a connection there is nothing at the node to take back. */
-  async #takeBack(op, fields) {
+  /* Without a connection there is nothing to unregister. */
+  async #unregister(op, fields) {
     if (this.#state !== "connected") {
       return true;
     }
@@ -713,7 +713,7 @@ export class Mpreg {
     }
   }
 
-  /* What an application throws must not break the connection, but must be seen. */
+  /* An application's exception must be visible, but must not break the connection. */
   #guarded(action) {
     try {
       action();
@@ -739,9 +739,9 @@ export class Mpreg {
         }
       })
       .catch((failure) => {
-        this.#trouble = `no ticket: ${failure.message}`;
+        this.#lastFailure = `no ticket: ${failure.message}`;
         console.warn(`MPREG: no ticket for ${this.#url}: ${failure.message}`);
-        this.#later();
+        this.#reconnectLater();
       });
   }
 
@@ -778,13 +778,13 @@ export class Mpreg {
     }
     this.#attempts = 0;
     this.#change("connected");
-    this.#listen();
+    this.#startHeartbeat();
     for (const request of this.#requests.values()) {
       this.#post(request);
     }
   }
 
-  /* One that is refused does not keep the others from their places. */
+  /* A refused registration does not stop the others. */
   async #restore() {
     const all = [];
     const again = (op, fields, then = () => {}) => {
@@ -822,8 +822,8 @@ export class Mpreg {
       return;
     }
     this.#socket = null;
-    this.#trouble = reason || (code === 1006 ? "it cannot be reached, or refuses the handshake" : `closed with ${code}`);
-    this.#quiet();
+    this.#lastFailure = reason || (code === 1006 ? "it cannot be reached, or refuses the handshake" : `closed with ${code}`);
+    this.#stopHeartbeat();
     this.#outgoing = [];
     this.#abortAll();
     this.#failAll((request) => request.sent, `the connection was lost: ${code} ${reason}`);
@@ -831,10 +831,10 @@ export class Mpreg {
       return;
     }
     this.#change("connecting");
-    this.#later();
+    this.#reconnectLater();
   }
 
-  #later() {
+  #reconnectLater() {
     if (this.#state === "closed") {
       return;
     }
@@ -856,9 +856,9 @@ export class Mpreg {
     this.#running.clear();
   }
 
-  // ---- signs of life
+  // ---- heartbeat
 
-  #listen() {
+  #startHeartbeat() {
     this.#heard = true;
     this.#missed = 0;
     this.#nextBeat();
@@ -868,7 +868,7 @@ export class Mpreg {
     this.#heartbeat = after(this.#options.heartbeatMs, () => this.#beat());
   }
 
-  #quiet() {
+  #stopHeartbeat() {
     this.#heartbeat();
   }
 
@@ -877,7 +877,7 @@ export class Mpreg {
     this.#heard = false;
     const socket = this.#socket;
     if (this.#missed >= MISSED_BEATS && socket) {
-      this.#lost(socket, 1006, "the node gives no sign of life");
+      this.#lost(socket, 1006, "the node does not answer pings");
       socket.close();
       return;
     }
@@ -887,7 +887,7 @@ export class Mpreg {
 
   // ---- requests
 
-  /* Those of the connection itself go at once; others wait until everything is in place. */
+  /* The connection's own requests are sent at once; others wait until all registrations are restored. */
   #ask(op, fields, timeoutMs, own, placed) {
     return new Promise((resolve, reject) => {
       const id = (++this.#ids).toString(36);
@@ -900,7 +900,7 @@ export class Mpreg {
         this.#post(request);
       } else {
         const patience = this.#options.patienceMs;
-        const why = () => `no connection to ${this.#url} within ${patience} ms: ${this.#trouble}`;
+        const why = () => `no connection to ${this.#url} within ${patience} ms: ${this.#lastFailure}`;
         this.#alarm(request, patience, UNAVAILABLE, why);
       }
     });
@@ -949,7 +949,7 @@ export class Mpreg {
     return text;
   }
 
-  /* What was asked for in one go leaves as one frame, or as few. */
+  /* Batches the requests of one task into as few frames as possible. */
   #flush() {
     const texts = this.#outgoing;
     this.#outgoing = [];
@@ -978,7 +978,7 @@ export class Mpreg {
     this.#requests.delete(request.id);
   }
 
-  // ---- what the node sends
+  // ---- incoming frames
 
   #received(socket, data) {
     if (this.#socket !== socket) {
@@ -1034,7 +1034,7 @@ export class Mpreg {
   #message(message) {
     let subscription = this.#subscriptions.get(message.subscription);
     while (subscription?.former) {
-      subscription = subscription.former; // which has its place until the node agrees
+      subscription = subscription.former; // it stays the receiver until the node confirms the new one
     }
     if (subscription) {
       subscription.last = message.messageId;
@@ -1050,12 +1050,12 @@ export class Mpreg {
     if (subscription) {
       const failure = new MpregError(frame.code, frame.message, frame.details);
       console.warn(`MPREG: the node has ended subscription '${frame.subscription}': ${failure.message}`);
-      this.#over(subscription, failure);
+      this.#endSubscription(subscription, failure);
     }
   }
 
-  /* Nothing comes to it any more, and no connection puts it in place again. */
-  #over(subscription, failure) {
+  /* Ends a subscription: it gets no more messages and is not restored. */
+  #endSubscription(subscription, failure) {
     if (!subscription || subscription.over) {
       return;
     }
@@ -1078,7 +1078,7 @@ export class Mpreg {
   async #delivery(frame) {
     const consumer = this.#consumers.get(frame.consumer);
     if (!consumer) {
-      // Its consumer was closed while it was on its way.
+      // The consumer was closed while the delivery was in flight.
       this.request("queue.nack", { delivery: frame.delivery, action: "RELEASE" }).catch(() => {});
       return;
     }
@@ -1093,7 +1093,7 @@ export class Mpreg {
     try {
       await correlated(correlationOf(frame), () => consumer.callback(delivery));
     } catch (failure) {
-      console.warn("MPREG: a consumer refuses a delivery", failure);
+      console.warn("MPREG: the callback of a consumer failed", failure);
       if (!consumer.fields.autoAck) {
         nack({ reason: String(failure?.message ?? failure) }).catch(() => {});
       }

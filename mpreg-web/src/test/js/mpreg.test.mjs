@@ -12,7 +12,7 @@ afterEach(() => {
   }
 });
 
-/** A node whose answers a test writes down. */
+/** A node with scripted replies. */
 function node(answers = {}) {
   const it = { sockets: [], seen: [], refuse: false };
   it.WebSocket = class {
@@ -106,7 +106,7 @@ test("rejects with the node's code and details", async () => {
   mpreg.close();
 });
 
-test("sends what is asked for in one go as one frame, and takes batches", async () => {
+test("batches the requests of one task into one frame", async () => {
   let frames = 0;
   const it = node();
   const mpreg = await it.connect();
@@ -118,7 +118,7 @@ test("sends what is asked for in one go as one frame, and takes batches", async 
   mpreg.close();
 });
 
-test("keeps what the node would not take, and what is no JSON, from the connection", async () => {
+test("refuses oversized and unserializable requests without sending them", async () => {
   const it = node({ hello: () => ({ limits: { frameBytes: 70_000 } }), "rpc.register": () => ({ provider: "p" }) });
   const mpreg = await it.connect();
   const sizes = [];
@@ -162,7 +162,7 @@ test("learns of the end of a subscription, and does not bring it back", async ()
   mpreg.close();
 });
 
-test("tells a subscription that is replaced, closed or refused its place from one that the node ends", async () => {
+test("distinguishes a replaced, closed or refused subscription from one that the node ends", async () => {
   let refuse = false;
   const it = node({
     subscribe: (frame, socket) => {
@@ -225,7 +225,7 @@ test("times out", async () => {
   mpreg.close();
 });
 
-test("reconnects and puts everything in place again", async () => {
+test("reconnects and restores all registrations", async () => {
   let providers = 0;
   const it = node({
     subscribe: () => ({ replayed: 0 }),
@@ -265,7 +265,7 @@ test("reconnects and puts everything in place again", async () => {
   mpreg.close();
 });
 
-test("shows a ticket of its own at each connection", async () => {
+test("sends a new ticket for each connection", async () => {
   let tickets = 0;
   const it = node();
   const mpreg = await it.connect({
@@ -305,7 +305,7 @@ test("settles deliveries", async () => {
   mpreg.close();
 });
 
-test("answers invocations, tells failures, and is told when nobody waits", async () => {
+test("answers invocations, reports failures, and aborts cancelled ones", async () => {
   const it = node({ "rpc.register": (frame) => ({ provider: frame.function }) });
   const mpreg = await it.connect();
   let aborted = false;
@@ -324,7 +324,7 @@ test("answers invocations, tells failures, and is told when nobody waits", async
   const returns = Object.fromEntries(it.of("rpc.return").map((frame) => [frame.invocation, frame.error]));
   assert.deepEqual(returns.i1, { message: "no", type: "TypeError" });
   assert.match(returns.i3.message, /no longer/);
-  assert.equal(returns.i2, undefined);
+  assert(!("i2" in returns));
   assert.equal(it.of("rpc.progress")[0].percent, 50);
   assert(aborted);
   await assert.rejects(mpreg.register("bad", () => {}), { code: "MPREG-1409" });
@@ -382,11 +382,7 @@ test("loads an old entry anew and gives the old value meanwhile", async () => {
     "cache.put": () => ({ stored: true, version: 2 }),
   });
   const mpreg = await it.connect();
-  const written = new Promise((resolve) => {
-    mpreg.cache("r").getOrLoad("a", () => (resolve(), "new")).then((value) => assert.equal(value, "old"));
-  });
-  await written;
-  await mpreg.ping?.();
+  assert.equal(await mpreg.cache("r").getOrLoad("a", () => "new"), "old");
   assert.equal((await mpreg.cache("r").getOrLoad("b", () => "new")), "old");
   assert.equal(it.of("cache.put")[0].value, "new");
   mpreg.close();
@@ -417,13 +413,16 @@ test("gives up when no node answers", async () => {
   await assert.rejects(it.connect({ patienceMs: 20 }), { code: "MPREG-1503" });
 });
 
-test("gives up a connection that gives no sign of life", async () => {
+test("replaces a connection that does not answer pings", async () => {
   const silent = { on: false };
   const it = node({ ping: () => (silent.on ? null : {}) });
   const mpreg = await it.connect({ heartbeatMs: 5, timeoutMs: 1000 });
   silent.on = true;
   await new Promise((resolve) => mpreg.onState((state) => state === "connecting" && resolve()));
-  assert(it.sockets[0].ended !== undefined || it.sockets.length >= 1);
+  silent.on = false;
+  await mpreg.publish("a");
+  assert.equal(it.sockets[0].ended, true);
+  assert(it.sockets.length >= 2);
   mpreg.close();
 });
 
@@ -461,7 +460,7 @@ test("sends under the correlation id of the callback that runs", async () => {
   assert.equal(it.of("queue.send")[0].correlationId, "again");
 });
 
-test("takes times without end, and longer than a timer does", async () => {
+test("accepts infinite and very long timeouts", async () => {
   for (const ever of [Infinity, 2 ** 31, 1e12]) {
     const it = node({ "rpc.call": (frame) => frame.slow ?? { requestId: "r", results: {}, outcomes: {} } });
     const mpreg = await it.connect({ patienceMs: ever, timeoutMs: ever, heartbeatMs: ever, longestRetryMs: ever });
@@ -490,7 +489,7 @@ test("says why there is no connection", async () => {
   await assert.rejects(it.connect({ patienceMs: 20, ticket }), { message: /no ticket: not logged in/ });
 });
 
-test("tells the end of a consumer whose queue was deleted, and gives back what comes after a close", async () => {
+test("reports the end of a consumer whose queue was deleted, and releases deliveries after a close", async () => {
   const it = node({ "queue.consume": (frame) => ({ consumer: frame.consumer }) });
   const mpreg = await it.connect();
   const deleted = await mpreg.consume("q", () => {}, { consumer: "k" });
