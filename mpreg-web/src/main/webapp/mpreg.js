@@ -264,6 +264,9 @@ export class Mpreg {
     for (const subscription of [...this.#subscriptions.values()]) {
       this.#endSubscription(subscription, null);
     }
+    for (const consumer of this.#consumers.values()) {
+      consumer.resolve(null);
+    }
     for (const kept of [this.#subscriptions, this.#consumers, this.#functions]) {
       kept.clear();
     }
@@ -427,7 +430,7 @@ export class Mpreg {
     const provided = { handler, provider: null, fields: { ...options, function: name } };
     this.#functions.set(key, provided);
     try {
-      this.#placed(provided, await this.request("rpc.register", provided.fields));
+      await this.#request("rpc.register", provided.fields, {}, (reply) => this.#placed(provided, reply));
     } catch (failure) {
       this.#functions.delete(key);
       throw failure;
@@ -532,26 +535,27 @@ export class Mpreg {
   cache(region) {
     const ask = (op, fields = {}) => this.request(`cache.${op}`, { ...fields, region });
     /* The reservation makes the node discard a value whose key was written or invalidated during the load. */
-    const loaded = async (key, load, options, reservation) => {
+    const loaded = async (key, load, options, reservation, id) => {
       try {
-        const value = await load(key);
-        const { stored } = await ask("put", { ifAbsent: true, ...options, key, value, reservation });
+        const value = await correlated(id, () => load(key));
+        const { stored } = await correlated(id, () => ask("put", { ifAbsent: true, ...options, key, value, reservation }));
         return { value, stored };
       } catch (failure) {
         if (reservation) {
-          ask("release", { key, reservation }).catch(() => {});
+          correlated(id, () => ask("release", { key, reservation })).catch(() => {});
         }
         throw failure;
       }
     };
     const lookUp = async (key, load, options = {}) => {
+      const id = correlation; // an await loses it
       const { tags, dependsOn } = options;
       const found = await ask("get", { key, reserve: true, tags, dependsOn });
       if (!found.found) {
-        return loaded(key, load, options, found.reservation);
+        return loaded(key, load, options, found.reservation, id);
       }
       if (found.reservation) {
-        loaded(key, load, options, found.reservation).catch(() => {});
+        loaded(key, load, options, found.reservation, id).catch(() => {});
       }
       return { value: found.value, stored: false };
     };
@@ -598,13 +602,14 @@ export class Mpreg {
        * @returns {Promise<WarmUp>}
        */
       warm: async (keys, load, { parallelism = 4, put = {}, onProgress = () => {} } = {}) => {
+        const id = correlation;
         const all = [...new Set(keys)];
         const open = all.values();
         const state = { keys: all.length, loaded: 0, present: 0, failures: {} };
         const lane = async () => {
           for (const key of open) {
             try {
-              (await lookUp(key, load, put)).stored ? state.loaded++ : state.present++;
+              (await correlated(id, () => lookUp(key, load, put))).stored ? state.loaded++ : state.present++;
             } catch (failure) {
               if (failure.code === UNAVAILABLE) {
                 throw failure;
@@ -787,9 +792,8 @@ export class Mpreg {
   /* A refused registration does not stop the others. */
   async #restore() {
     const all = [];
-    const again = (op, fields, then = () => {}) => {
-      const asked = this.#ask(op, fields, this.#options.timeoutMs, true).then(then);
-      all.push(asked.catch((failure) => this.#refused(op, failure)));
+    const again = (op, fields, placed, refused = (failure) => this.#refused(op, failure)) => {
+      all.push(this.#ask(op, fields, this.#options.timeoutMs, true, placed).catch(refused));
     };
     this.#providers.clear();
     for (const { fields, last } of this.#subscriptions.values()) {
@@ -797,7 +801,9 @@ export class Mpreg {
       again("subscribe", past ? { ...fields, backlogSeconds: undefined, sinceMessageId: last } : fields);
     }
     for (const { fields } of this.#consumers.values()) {
-      again("queue.consume", fields);
+      again("queue.consume", fields, undefined, (failure) =>
+        failure.code === "MPREG-1404" ? this.#endConsumer(fields.consumer, failure) : this.#refused("queue.consume", failure),
+      );
     }
     for (const provided of this.#functions.values()) {
       again("rpc.register", provided.fields, (reply) => this.#placed(provided, reply));
@@ -1003,7 +1009,7 @@ export class Mpreg {
     if (frame.op === "error") {
       request.reject(new MpregError(frame.code, frame.message, frame.details));
     } else {
-      request.placed?.();
+      request.placed?.(frame);
       request.resolve(frame);
     }
   }
@@ -1015,7 +1021,7 @@ export class Mpreg {
       case "subscription.ended":
         return this.#endedByNode(frame);
       case "consumer.ended":
-        return this.#consumerEnded(frame);
+        return this.#endConsumer(frame.consumer, new MpregError(frame.code, frame.message, frame.details));
       case "delivery":
         return this.#delivery(frame);
       case "rpc.invoke":
@@ -1066,12 +1072,12 @@ export class Mpreg {
     subscription.resolve(failure);
   }
 
-  #consumerEnded(frame) {
-    const consumer = this.#consumers.get(frame.consumer);
+  #endConsumer(id, failure) {
+    const consumer = this.#consumers.get(id);
     if (consumer) {
-      this.#consumers.delete(frame.consumer);
-      console.warn(`MPREG: the node has ended consumer '${frame.consumer}': ${frame.message}`);
-      consumer.resolve(new MpregError(frame.code, frame.message, frame.details));
+      this.#consumers.delete(id);
+      console.warn(`MPREG: the node has ended consumer '${id}': ${failure.message}`);
+      consumer.resolve(failure);
     }
   }
 

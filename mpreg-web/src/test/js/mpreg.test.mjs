@@ -503,3 +503,45 @@ test("reports the end of a consumer whose queue was deleted, and releases delive
   await tick();
   assert.equal(it.of("queue.nack")[0].action, "RELEASE");
 });
+
+test("loads and stores cache entries under the caller's correlation id", async () => {
+  const it = node({ "cache.get": () => ({ found: false, reservation: "r" }) });
+  const mpreg = await it.connect();
+  const load = () => mpreg.publish("loading");
+  await correlated("c1", () => mpreg.cache("r").getOrLoad("a", load));
+  await correlated("c2", () => mpreg.cache("r").warm(["b", "c"], load, { parallelism: 1 }));
+  for (const op of ["cache.get", "publish", "cache.put"]) {
+    assert.deepEqual(it.of(op).map((frame) => frame.correlationId), ["c1", "c2", "c2"], op);
+  }
+});
+
+test("runs an invocation that arrives in the same frame as its registration's reply", async () => {
+  const it = node({
+    "rpc.register": (frame, socket) =>
+      socket.push([
+        { op: "ok", id: frame.id, provider: "p" },
+        { op: "rpc.invoke", invocation: "i", provider: "p", args: [] },
+      ]),
+  });
+  const mpreg = await it.connect();
+  await mpreg.register("f", () => 42);
+  await mpreg.request("ping");
+  it.last().end(1006);
+  await mpreg.request("ping");
+  assert.deepEqual(it.of("rpc.return").map((frame) => frame.value), [42, 42]);
+});
+
+test("ends a consumer whose queue is gone after a reconnect, and all consumers on close", async () => {
+  const it = node({
+    "queue.consume": (frame) =>
+      it.sockets.length > 1 && frame.queue === "gone" ? { op: "error", code: "MPREG-1404", message: "gone" } : {},
+  });
+  const mpreg = await it.connect();
+  const gone = await mpreg.consume("gone", () => {});
+  const kept = await mpreg.consume("kept", () => {});
+  it.last().end(1006);
+  await mpreg.request("ping");
+  mpreg.close();
+  assert.equal((await Promise.race([gone.ended, tick()]))?.code, "MPREG-1404");
+  assert.equal(await Promise.race([kept.ended, tick()]), null);
+});
