@@ -109,7 +109,7 @@ final class ProtocolClient implements RemoteMpregClient {
                             System.Logger.Level.WARNING,
                             "the node refuses a frame: {0}",
                             ClientFailures.of(frame).toString());
-            default -> LOG.log(System.Logger.Level.DEBUG, "ignores a push of op {0}", op);
+            default -> LOG.log(System.Logger.Level.DEBUG, "ignoring a push of op {0}", op);
         }
     }
 

@@ -79,7 +79,7 @@ public record RemoteOptions(
         try {
             return URI.create(text);
         } catch (IllegalArgumentException e) {
-            throw MpregRequestException.field("urls", "'" + text + "' is no URL");
+            throw MpregRequestException.field("urls", "'" + text + "' is not a URL");
         }
     }
 

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gatherer<C> {
 
+    @SuppressWarnings("ThreadLocalUsage") // each gatherer needs its own collection
     private final ThreadLocal<@Nullable C> current = new ThreadLocal<>();
+
     private final Supplier<C> opened;
     private final Consumer<C> finished;
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public final class InstantText {
 
     /** A smaller value lies before 1973 and is probably in seconds. */
-    private static final long LEAST_MILLIS = 100_000_000_000L;
+    private static final long MIN_MILLIS = 100_000_000_000L;
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Pattern DAY_AND_TIME = Pattern.compile("^(\\S*\\d-\\d\\d)\\s+(?=\\d)");
@@ -65,7 +65,8 @@ public final class InstantText {
             parts = ISO.parse(SPACE.matcher(joined).replaceAll(""));
         } catch (DateTimeException e) {
             throw new DateTimeException(
-                    "it is no time in ISO 8601, such as 2026-01-31T08:30Z, nor milliseconds", e);
+                    "it is neither a time in ISO 8601, such as 2026-01-31T08:30Z, nor milliseconds",
+                    e);
         }
         if (parts.isSupported(ChronoField.INSTANT_SECONDS)) {
             return Instant.from(parts);
@@ -82,7 +83,7 @@ public final class InstantText {
      * @throws DateTimeException if the value is probably in seconds
      */
     public static Instant ofMillis(long millis) {
-        if (millis != 0 && Math.abs(millis) < LEAST_MILLIS) {
+        if (millis != 0 && Math.abs(millis) < MIN_MILLIS) {
             throw new DateTimeException(
                     millis
                             + " is in "

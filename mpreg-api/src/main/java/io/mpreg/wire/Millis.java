@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 public final class Millis {
 
-    private static final Duration MOST = Duration.ofDays(36_500);
+    private static final Duration MAX = Duration.ofDays(36_500);
 
     private Millis() {}
 
@@ -21,9 +21,9 @@ public final class Millis {
 
     /** Returns the duration, capped at a hundred years. */
     public static Duration bounded(Duration duration) {
-        if (duration.compareTo(MOST) > 0) {
-            return MOST;
+        if (duration.compareTo(MAX) > 0) {
+            return MAX;
         }
-        return duration.compareTo(MOST.negated()) < 0 ? MOST.negated() : duration;
+        return duration.compareTo(MAX.negated()) < 0 ? MAX.negated() : duration;
     }
 }

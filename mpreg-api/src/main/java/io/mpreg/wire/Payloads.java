@@ -8,6 +8,7 @@ import io.mpreg.wire.json.RawJson;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,7 @@ public final class Payloads {
         if (value instanceof Map<?, ?> map && isForm(map)) {
             return new Payload(
                     map.get(CONTENT_TYPE) instanceof String type ? type : OCTETS,
-                    decoded((String) map.get(BYTES)));
+                    decoded((String) Objects.requireNonNull(map.get(BYTES))));
         }
         return Payload.json(Json.write(value));
     }
@@ -83,7 +84,7 @@ public final class Payloads {
 
     private static boolean isForm(Map<?, ?> map) {
         return map.get(BYTES) instanceof String
-                && (map.size() == 1 || map.size() == 2 && map.containsKey(CONTENT_TYPE));
+                && (map.size() == 1 || (map.size() == 2 && map.containsKey(CONTENT_TYPE)));
     }
 
     private static byte[] decoded(String base64) {

@@ -143,7 +143,7 @@ class CallBackTest {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // payloads only
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // payloads only
         public <T> T decode(Payload payload, java.lang.reflect.Type type) {
             return (T) payload;
         }

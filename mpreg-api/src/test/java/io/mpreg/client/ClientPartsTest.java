@@ -166,7 +166,7 @@ class ClientPartsTest {
                 .isInstanceOf(MpregRequestException.class)
                 .hasMessageContaining("must begin with ws:// or wss://");
         assertThatThrownBy(() -> RemoteOptions.to("ws://a b"))
-                .hasMessageContaining("'ws://a b' is no URL");
+                .hasMessageContaining("'ws://a b' is not a URL");
         assertThatThrownBy(RemoteOptions::to).hasMessageContaining("at least one");
     }
 }

@@ -25,7 +25,7 @@ class GathererTest {
     }
 
     @Test
-    void whatAFailedActionHasCollectedIsNotLost() {
+    void effectsOfAFailedActionAreNotLost() {
         assertThatThrownBy(
                         () ->
                                 gatherer.during(

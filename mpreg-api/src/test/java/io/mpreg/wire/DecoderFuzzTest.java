@@ -50,22 +50,17 @@ class DecoderFuzzTest {
 
     private static void message(BinaryReader in, int type) {
         switch (type) {
-            case MessageType.JSON:
-                request(in);
-                break;
-            case MessageType.PUBLISH:
+            case MessageType.JSON -> request(in);
+            case MessageType.PUBLISH -> {
                 in.number();
                 PublishForm.publication(in);
-                break;
-            case MessageType.PUBLISHED:
+            }
+            case MessageType.PUBLISHED -> {
                 in.number();
                 PublishForm.receipt(in);
-                break;
-            case MessageType.MESSAGE:
-                PublishForm.pushed(in);
-                break;
-            default:
-                break;
+            }
+            case MessageType.MESSAGE, MessageType.MESSAGES -> PublishForm.shared(in, type);
+            default -> {}
         }
     }
 

@@ -282,7 +282,7 @@ class BinaryClientTest {
     }
 
     @Test
-    void whatWasAcknowledgedGoesBeforeTheClientEnds() throws Exception {
+    void acknowledgementsAreSentBeforeTheClientEnds() throws Exception {
         Semaphore acknowledged = new Semaphore(0);
         Semaphore ended = new Semaphore(0);
         RemoteMpregClient client = client(Dialect.BINARY, 0, new Untimed(workers));

@@ -159,7 +159,7 @@ class ConsumerOfAFormerLinkTest {
     }
 
     @Test
-    void whatWasAcknowledgedWithoutALinkDoesNotGoToTheNextNode() {
+    void anAcknowledgementWithoutALinkDoesNotGoToTheNextNode() {
         consume(false);
         deliver("1-0");
         inbound.closed("cut");

@@ -92,7 +92,7 @@ class FunctionsOfOneTimelineTest {
     }
 
     @Test
-    void whatFollowsOnACallIsPartOfIt() {
+    void aContinuationKeepsTheCorrelationIdOfItsCall() {
         MpregClient local = node.client("test", Codecs.plain());
         CompletableFuture<String> then = new CompletableFuture<>();
         CompletableFuture<Object> result = new CompletableFuture<>();

@@ -192,7 +192,7 @@ class RetryAdviceTest {
     }
 
     @Test
-    void whoeverIsRefusedNowAndThenIsNeverKept() {
+    void occasionalRefusalsNeverPauseASender() {
         for (int i = 0; i < 10 * MANY; i++) {
             beRefused(1);
             beTaken(1);
@@ -205,7 +205,7 @@ class RetryAdviceTest {
     }
 
     @Test
-    void whoeverIsRefusedForTheMostPartIsKept() {
+    void frequentRefusalsPauseASender() {
         for (int i = 0; i < 10 * MANY; i++) {
             full = i % 3 > 0;
             send();

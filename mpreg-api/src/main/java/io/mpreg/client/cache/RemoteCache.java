@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteCache implements CacheClient {
 
     private static final System.Logger LOG = System.getLogger(RemoteCache.class.getName());
-    private static final Duration LONGEST = Duration.ofDays(36_500);
+    private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
     private final String region;
     private final Connection connection;
@@ -78,8 +78,8 @@ public final class RemoteCache implements CacheClient {
                 given ->
                         request.with(
                                 name,
-                                given.compareTo(LONGEST) > 0
-                                        ? LONGEST.toMillis()
+                                given.compareTo(MAX_DURATION) > 0
+                                        ? MAX_DURATION.toMillis()
                                         : given.plusNanos(999_999).toMillis()));
     }
 

@@ -267,7 +267,7 @@ public final class Connection implements AutoCloseable {
                 (link, failure) -> {
                     if (failure != null) {
                         MpregException why = ClientFailures.unwrapped(failure);
-                        attempt.closed(why.getMessage());
+                        attempt.closed(String.valueOf(why.getMessage()));
                         lastFailure = why;
                         refused(why);
                     } else {
@@ -351,9 +351,9 @@ public final class Connection implements AutoCloseable {
                                 } else {
                                     LOG.log(
                                             System.Logger.Level.DEBUG,
-                                            "the greeting failed",
+                                            "the hello request failed",
                                             failure);
-                                    end("the node did not greet: " + failure.getMessage());
+                                    end("the hello request failed: " + failure.getMessage());
                                 }
                             });
         }

@@ -31,10 +31,10 @@ public final class Deregistration {
         try {
             return Optional.of(ClientFailures.await(connection.request(request, TIMEOUT)));
         } catch (MpregTimeoutException e) {
-            LOG.log(System.Logger.Level.DEBUG, "no answer to a farewell", e);
+            LOG.log(System.Logger.Level.DEBUG, "no reply to a deregistration", e);
             connection.dropLink();
         } catch (MpregException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a farewell without the node", e);
+            LOG.log(System.Logger.Level.DEBUG, "a deregistration failed", e);
         }
         return Optional.empty();
     }

@@ -167,7 +167,7 @@ final class FrameDispatcher {
                     messages(new BinaryReader(whole, texts), messages);
                 }
             }
-            default -> LOG.log(System.Logger.Level.DEBUG, "ignores a message {0}", type);
+            default -> LOG.log(System.Logger.Level.DEBUG, "ignoring a message {0}", type);
         }
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.client.connection;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.ClientThreads;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Pings the node at an interval, and closes the link if the node stays silent.
@@ -18,7 +19,7 @@ final class Heartbeat {
     private final String target;
     private final Runnable ping;
     private final Runnable giveUp;
-    private volatile int missed;
+    private final AtomicInteger missed = new AtomicInteger();
     private volatile boolean over;
     private volatile Runnable next = () -> {};
 
@@ -49,28 +50,28 @@ final class Heartbeat {
         if (over) {
             return;
         }
-        if (missed >= maxMissed) {
+        if (missed.get() >= maxMissed) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0} has not answered {1} pings; the connection is given up",
+                    "{0} has not answered {1} pings; closing the connection",
                     target,
-                    missed);
+                    missed.get());
             giveUp.run();
             return;
         }
-        missed++;
+        missed.incrementAndGet();
         try {
             ping.run();
         } catch (MpregException e) {
-            LOG.log(System.Logger.Level.DEBUG, "no ping", e);
+            LOG.log(System.Logger.Level.DEBUG, "a ping could not be sent", e);
         }
         start(interval);
     }
 
     /** Records that a frame has arrived. */
     void heard() {
-        if (missed != 0) {
-            missed = 0;
+        if (missed.get() != 0) {
+            missed.set(0);
         }
     }
 

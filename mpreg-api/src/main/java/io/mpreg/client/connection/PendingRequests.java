@@ -171,7 +171,10 @@ final class PendingRequests {
         private final Request request;
         private final Duration timeout;
         private final Reply reply;
+
+        @SuppressWarnings("UnusedVariable") // read through CLAIMED
         private volatile int claimed;
+
         private volatile @Nullable Object carrier;
         private volatile @Nullable Runnable alarm;
         private volatile boolean over;

@@ -38,7 +38,7 @@ final class BridgeLink implements Link {
         try {
             outbound.accept(frame);
         } catch (RuntimeException e) {
-            throw ClientFailures.unavailable("the node does not take a frame: " + e, e);
+            throw ClientFailures.unavailable("the node refused a frame: " + e, e);
         }
     }
 

@@ -43,20 +43,20 @@ final class ConnectFailures {
                 return "the host of " + address + " is unknown; is the name right?";
             }
             if (at instanceof SocketTimeoutException || at instanceof HttpTimeoutException) {
-                return address + " does not answer in time; is a firewall between?";
+                return address + " does not answer in time; is a firewall blocking it?";
             }
             if (at instanceof SSLException) {
                 return "TLS fails: " + at.getMessage() + "; does the client trust the server?";
             }
             if (at instanceof NoRouteToHostException) {
-                return "there is no way to " + address;
+                return "there is no route to " + address;
             }
             refused |= at instanceof ConnectException;
             last = at.getMessage() == null ? last : at.getMessage();
         }
         return refused
                 ? "nothing listens at " + address + "; is the node running?"
-                : "it does not answer as a node does: " + last;
+                : "the server does not answer like an MPREG node: " + last;
     }
 
     /** Returns the failure of a handshake that the server refused with an HTTP status. */
@@ -66,7 +66,7 @@ final class ConnectFailures {
             case FORBIDDEN ->
                     MpregException.of(
                             ErrorCode.FORBIDDEN,
-                            url + " does not let this client in (HTTP 403); its user needs a role",
+                            url + " denies access to this client (HTTP 403); its user needs a role",
                             Map.of("status", status));
             case NOT_FOUND ->
                     unavailable(url, status, "there is no node at this path; it ends in /mpreg/ws");

@@ -70,7 +70,7 @@ record Handshake(String subprotocol, byte[] early) {
                         && !headers.containsKey("sec-websocket-extensions")
                         && (subprotocol.isEmpty() || offered.contains(subprotocol));
         if (!agreed) {
-            throw new ProtocolException("its answer to the handshake is none: " + headers);
+            throw new ProtocolException("the handshake response is invalid: " + headers);
         }
         return new Handshake(subprotocol, early.toByteArray());
     }
@@ -111,7 +111,7 @@ record Handshake(String subprotocol, byte[] early) {
         while (true) {
             int read = in.read(some);
             if (read < 0) {
-                throw new ProtocolException("it hangs up in the middle of the handshake");
+                throw new ProtocolException("the connection closed during the handshake");
             }
             head.write(some, 0, read);
             String text = head.toString(StandardCharsets.ISO_8859_1);
@@ -121,7 +121,7 @@ record Handshake(String subprotocol, byte[] early) {
                 return text.substring(0, end).lines().toList();
             }
             if (head.size() > MAX_HEAD) {
-                throw new ProtocolException("its answer to the handshake does not end");
+                throw new ProtocolException("the handshake response is too long");
             }
         }
     }

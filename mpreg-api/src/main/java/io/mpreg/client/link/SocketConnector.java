@@ -116,7 +116,7 @@ final class SocketConnector {
                 channel.close();
             } catch (IOException e) {
                 System.getLogger(SocketConnector.class.getName())
-                        .log(System.Logger.Level.DEBUG, "the socket did not close well", e);
+                        .log(System.Logger.Level.DEBUG, "closing the socket failed", e);
             }
         }
     }

@@ -302,6 +302,7 @@ final class SocketLink implements Link, FrameReader.Sink {
     /*
      * In a stream more input follows soon. Yielding once is cheaper than sleeping and being woken, for the sender too. Returns true if there is work.
      */
+    @SuppressWarnings("ThreadPriorityCheck") // only speed depends on the yield
     private boolean yieldAndPoll() throws IOException {
         Thread.yield();
         return selector.selectNow() > 0 || writeDue || closeRequested;
@@ -358,7 +359,7 @@ final class SocketLink implements Link, FrameReader.Sink {
             channel.close();
         } catch (IOException e) {
             System.getLogger(SocketLink.class.getName())
-                    .log(System.Logger.Level.DEBUG, "the socket did not close well", e);
+                    .log(System.Logger.Level.DEBUG, "closing the socket failed", e);
         }
     }
 

@@ -67,8 +67,8 @@ public final class WebSocketConnector implements Connector {
                     MpregException.of(
                             ErrorCode.BAD_CONFIGURATION,
                             url
-                                    + ": Java connects to a host with an underscore in its name"
-                                    + " neither by TLS nor through a proxy; give it another name"));
+                                    + ": Java cannot connect to a host with an underscore in its name"
+                                    + " over TLS or through a proxy; give it another name"));
         }
         WebSocket.Builder builder =
                 client().newWebSocketBuilder()

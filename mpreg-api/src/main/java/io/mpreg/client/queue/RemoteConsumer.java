@@ -190,7 +190,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     private void logRejection(Throwable e) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "consumer '" + id + "' of queue '" + spec.queue() + "' refuses a message",
+                "consumer '" + id + "' of queue '" + spec.queue() + "' rejects a message",
                 e);
     }
 

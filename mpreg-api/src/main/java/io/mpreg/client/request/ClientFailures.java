@@ -45,7 +45,7 @@ public final class ClientFailures {
                 url
                         + (hasCredentials
                                 ? " does not accept the credentials of this client"
-                                : " wants to know its clients; set mpreg.client.user and"
+                                : " requires authentication; set mpreg.client.user and"
                                         + " mpreg.client.password-file, or"
                                         + " mpreg.client.token-file"));
     }

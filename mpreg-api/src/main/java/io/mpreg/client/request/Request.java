@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,21 +27,18 @@ import org.jspecify.annotations.Nullable;
 /** A request and its encodings, JSON and binary. Absent fields are omitted. Not thread-safe. */
 public final class Request {
 
-    private static final Runnable NOTHING = () -> {};
-    private static final Consumer<MpregException> NOBODY = failure -> {};
-
     private final String op;
 
     /** Created lazily, because a binary request needs no fields. */
     private @Nullable Map<String, @Nullable Object> fields;
 
     private @Nullable Compact compact;
-    private Runnable jsonFields = NOTHING;
+    private Runnable jsonFields = () -> {};
     private String feature = "";
     private LinkTerms terms = LinkTerms.NONE;
     private long transfer;
     private long link;
-    private Consumer<MpregException> refused = NOBODY;
+    private Consumer<MpregException> refused = failure -> {};
 
     private Request(String op) {
         this.op = op;
@@ -72,12 +70,14 @@ public final class Request {
     }
 
     /** Adds the calling thread's correlation id to a publication that has none. */
+    @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
     static Publication correlated(Publication message) {
         Headers headers = Correlation.onto(message.headers());
         return headers == message.headers() ? message : message.headers(headers);
     }
 
     /** Adds the calling thread's correlation id to a queue message that has none. */
+    @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
     public static QueueMessage correlated(QueueMessage message) {
         Headers headers = Correlation.onto(message.headers());
         return headers == message.headers() ? message : message.headers(headers);
@@ -148,7 +148,7 @@ public final class Request {
      * @param number distinguishes it from other such messages in flight
      */
     public static Request oneWay(String op, long number, Compact form) {
-        Request oneWay = op(op).compact(form, NOTHING);
+        Request oneWay = op(op).compact(form, () -> {});
         // Requests use the even transfer numbers.
         oneWay.transfer = number << 1 | 1;
         return oneWay;
@@ -164,7 +164,7 @@ public final class Request {
 
     private void addJsonFields(Publication message) {
         with("topic", message.topic());
-        with("payload", Payloads.toFrame((Payload) message.payload()));
+        with("payload", Payloads.toFrame((Payload) Objects.requireNonNull(message.payload())));
         unlessEmpty("headers", message.headers().values());
         with("correlationId", message.headers().correlationId());
         with("messageId", message.messageId());
@@ -260,9 +260,9 @@ public final class Request {
         } else {
             out.refers(terms.refers());
             form.write(out, id);
-            if (out.wasHalved() && transfer == 0) {
+            if (out.sawLoneSurrogate() && transfer == 0) {
                 throw MpregRequestException.field(
-                        op, "a topic, name, id or header has half a character (a lone surrogate)");
+                        op, "a topic, name, id or header has a lone surrogate");
             }
         }
     }

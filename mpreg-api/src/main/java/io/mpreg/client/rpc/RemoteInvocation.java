@@ -177,7 +177,10 @@ final class RemoteInvocation implements RpcContext {
     }
 
     private static void note(MpregException failure) {
-        LOG.log(System.Logger.Level.DEBUG, "the node did not take it: {0}", failure.toString());
+        LOG.log(
+                System.Logger.Level.DEBUG,
+                "the node refused a result or progress report: {0}",
+                failure.toString());
     }
 
     @Override
@@ -200,6 +203,7 @@ final class RemoteInvocation implements RpcContext {
     }
 
     @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument determines T
     public <T> @Nullable T arg(int index, Type type) {
         List<Payload> args = invoked.args();
         if (index < 0 || index >= args.size()) {
@@ -210,6 +214,7 @@ final class RemoteInvocation implements RpcContext {
     }
 
     @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument determines T
     public <T> @Nullable T kwarg(String name, Type type) {
         Payload value = invoked.kwargs().get(name);
         if (value == null) {
@@ -219,6 +224,7 @@ final class RemoteInvocation implements RpcContext {
         return converted("kwargs." + name, new Value(value, codec), type);
     }
 
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument determines T
     private static <T> @Nullable T converted(String name, Value value, Type type) {
         try {
             return value.as(type);

@@ -107,7 +107,7 @@ final class RemoteProvider implements Registration, Restorable {
         int limit = spec.concurrency() > 0 ? spec.concurrency() : DEFAULT_CONCURRENCY;
         if (!open.get() || running.incrementAndGet() > limit) {
             running.decrementAndGet();
-            invocation.fail("the provider runs as many invocations as it takes");
+            invocation.fail("the provider has reached its concurrency limit");
             return;
         }
         providers.started(invocation);

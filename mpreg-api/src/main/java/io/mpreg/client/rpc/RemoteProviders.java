@@ -8,6 +8,7 @@ import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeForm;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -116,9 +117,9 @@ public final class RemoteProviders {
 
     /** Cancels the invocations that arrived on an earlier link. */
     public void abandon() {
-        for (RemoteInvocation invocation : running.values()) {
+        for (RemoteInvocation invocation : List.copyOf(running.values())) {
             if (invocation.isStale() && running.remove(invocation.id(), invocation)) {
-                LOG.log(System.Logger.Level.DEBUG, "abandons invocation {0}", invocation.id());
+                LOG.log(System.Logger.Level.DEBUG, "abandoning invocation {0}", invocation.id());
                 invocation.cancel();
             }
         }

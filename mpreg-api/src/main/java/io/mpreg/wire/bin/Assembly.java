@@ -16,31 +16,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Assembly {
 
-    private static final int MOST_TRANSFERS = 4;
+    private static final int MAX_TRANSFERS = 4;
 
-    private final long mostBytes;
-    private final long mostTogether;
+    private final long maxBytes;
+    private final long maxTogether;
     private final Map<Long, Transfer> transfers = new HashMap<>();
     private long announced;
 
     /**
      * Creates an assembly.
      *
-     * @param mostBytes the size limit of all messages in flight together
+     * @param maxBytes the size limit of all messages in flight together
      */
-    public Assembly(long mostBytes) {
-        this(mostBytes, mostBytes);
+    public Assembly(long maxBytes) {
+        this(maxBytes, maxBytes);
     }
 
     /**
      * Creates an assembly.
      *
-     * @param mostBytes the size limit of one message
-     * @param mostTogether the size limit of all messages in flight together
+     * @param maxBytes the size limit of one message
+     * @param maxTogether the size limit of all messages in flight together
      */
-    public Assembly(long mostBytes, long mostTogether) {
-        this.mostBytes = mostBytes;
-        this.mostTogether = mostTogether;
+    public Assembly(long maxBytes, long maxTogether) {
+        this.maxBytes = maxBytes;
+        this.maxTogether = maxTogether;
     }
 
     /** One message in flight. */
@@ -79,7 +79,7 @@ public final class Assembly {
         }
         if (part.bytes().length > transfer.total + 1 - transfer.at) {
             end(part.transfer());
-            throw new BinaryException("the parts of a message have more bytes than it");
+            throw new BinaryException("the parts of a message have more bytes than announced");
         }
         transfer.add(part.bytes());
         if (!part.last()) {
@@ -87,36 +87,36 @@ public final class Assembly {
         }
         end(part.transfer());
         if (transfer.at != transfer.total + 1) {
-            throw new BinaryException("the parts of a message have fewer bytes than it");
+            throw new BinaryException("the parts of a message have fewer bytes than announced");
         }
         return transfer.frame;
     }
 
     private Transfer begin(PartForm.Part part) {
-        if (part.total() > mostBytes) {
+        if (part.total() > maxBytes) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
                     "the message has "
                             + part.total()
                             + " bytes, at most "
-                            + mostBytes
-                            + " may be (mpreg.transport.max-payload, mpreg.transport.max-frame)",
-                    Map.of("limit", mostBytes, "bytes", part.total()));
+                            + maxBytes
+                            + " are allowed (mpreg.transport.max-payload, mpreg.transport.max-frame)",
+                    Map.of("limit", maxBytes, "bytes", part.total()));
         }
         if (transfers.containsKey(part.transfer())) {
             throw new BinaryException("transfer " + part.transfer() + " begins twice");
         }
-        if (transfers.size() >= MOST_TRANSFERS) {
+        if (transfers.size() >= MAX_TRANSFERS) {
             throw MpregLimitException.of(
-                    MOST_TRANSFERS + " long messages are under way on this connection",
-                    MOST_TRANSFERS);
+                    MAX_TRANSFERS + " long messages are in flight on this connection",
+                    MAX_TRANSFERS);
         }
-        if (announced + part.total() > mostTogether) {
+        if (announced + part.total() > maxTogether) {
             throw MpregLimitException.of(
-                    "the long messages under way on this connection have more than "
-                            + mostTogether
+                    "the long messages in flight on this connection have more than "
+                            + maxTogether
                             + " bytes together",
-                    mostTogether);
+                    maxTogether);
         }
         Transfer transfer = new Transfer((int) part.total());
         transfers.put(part.transfer(), transfer);

@@ -150,7 +150,7 @@ public final class BinaryReader {
     private long fixed() {
         long value = 0;
         for (int i = 0; i < 8; i++) {
-            value = value << 8 | in[at++] & 0xFF;
+            value = value << 8 | (in[at++] & 0xFF);
         }
         return value;
     }
@@ -166,7 +166,7 @@ public final class BinaryReader {
     static String text(byte[] array, int from, int length) {
         String text = new String(array, from, length, StandardCharsets.UTF_8);
         if (!Utf8.isRead(text, array, from, length)) {
-            throw new BinaryException("no frame: a text is not UTF-8, at byte " + from);
+            throw new BinaryException("malformed frame: a text is not UTF-8, at byte " + from);
         }
         return text;
     }
@@ -195,7 +195,7 @@ public final class BinaryReader {
 
     public Headers headers() {
         long count = number();
-        if (count > end - at >> 1) {
+        if (count > (end - at) >> 1) {
             throw wrong("there are more headers than bytes for them");
         }
         Map<String, String> values = new HashMap<>();
@@ -223,7 +223,7 @@ public final class BinaryReader {
 
     private int length(long wanted) {
         if (wanted > end - at) {
-            throw wrong("something goes beyond the end of its message");
+            throw wrong("a field goes beyond the end of its message");
         }
         return (int) wanted;
     }
@@ -235,6 +235,6 @@ public final class BinaryReader {
     }
 
     private BinaryException wrong(String what) {
-        return new BinaryException("no frame: " + what + ", at byte " + at);
+        return new BinaryException("malformed frame: " + what + ", at byte " + at);
     }
 }

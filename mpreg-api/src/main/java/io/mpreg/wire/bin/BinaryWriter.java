@@ -133,7 +133,7 @@ public final class BinaryWriter {
         int length = at - body;
         for (int i = 0; i < LENGTH_BYTES; i++) {
             int more = i < LENGTH_BYTES - 1 ? 0x80 : 0;
-            out[body - LENGTH_BYTES + i] = (byte) (length >>> 7 * i & 0x7F | more);
+            out[body - LENGTH_BYTES + i] = (byte) ((length >>> (7 * i) & 0x7F) | more);
         }
         return this;
     }
@@ -210,7 +210,7 @@ public final class BinaryWriter {
      * Returns whether a string written since the last call had a lone surrogate, which UTF-8 cannot
      * encode.
      */
-    public boolean wasHalved() {
+    public boolean sawLoneSurrogate() {
         boolean was = halved;
         halved = false;
         return was;

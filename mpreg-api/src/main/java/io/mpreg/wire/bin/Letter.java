@@ -1,7 +1,6 @@
 package io.mpreg.wire.bin;
 
 import io.mpreg.api.Headers;
-import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 
@@ -21,38 +20,4 @@ public interface Letter {
 
     /** Returns whether the message is replayed from the backlog. */
     boolean replayed();
-
-    /** An adapter for a message of the API. */
-    record Of(Message<?> message) implements Letter {
-
-        @Override
-        public Ulid id() {
-            return message.id();
-        }
-
-        @Override
-        public String topic() {
-            return message.topic();
-        }
-
-        @Override
-        public Payload payload() {
-            return message.payload();
-        }
-
-        @Override
-        public Headers headers() {
-            return message.headers();
-        }
-
-        @Override
-        public long millis() {
-            return message.timestamp().toEpochMilli();
-        }
-
-        @Override
-        public boolean replayed() {
-            return message.replayed();
-        }
-    }
 }

@@ -69,7 +69,7 @@ public final class PackForm {
             inflater.setInput(message.bytes());
             return PartForm.head(Arrays.copyOf(first, inflater.inflate(first)));
         } catch (DataFormatException e) {
-            throw new BinaryException("a packed message is none: " + e.getMessage());
+            throw new BinaryException("a packed message is malformed: " + e.getMessage());
         } finally {
             inflater.end();
         }
@@ -78,23 +78,27 @@ public final class PackForm {
     /**
      * Unpacks a message into a frame of its own.
      *
-     * @param most the size limit in bytes
+     * @param maxBytes the size limit in bytes
      * @throws BinaryException if the message is malformed
      * @throws MpregException {@link ErrorCode#PAYLOAD_TOO_LARGE}, before unpacking, if it exceeds
      *     the limit
      */
-    public static byte[] unpack(Packed message, long most) {
+    public static byte[] unpack(Packed message, long maxBytes) {
         long size = message.size();
-        if (size > most) {
+        if (size > maxBytes) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
-                    "the message has " + size + " bytes unpacked, at most " + most + " may be",
-                    Map.of("limit", most, "bytes", size));
+                    "the message has "
+                            + size
+                            + " bytes unpacked, at most "
+                            + maxBytes
+                            + " are allowed",
+                    Map.of("limit", maxBytes, "bytes", size));
         }
         byte[] packed = message.bytes();
         // DEFLATE cannot exceed this ratio, so a larger announced size is false.
         if (size > 1032L * packed.length + 64) {
-            throw new BinaryException("so few bytes do not unpack to " + size);
+            throw new BinaryException("the packed message is too short to unpack to " + size);
         }
         byte[] frame = new byte[1 + (int) size];
         frame[0] = MessageType.VERSION;
@@ -108,12 +112,12 @@ public final class PackForm {
                 at += more;
             }
             if (at < frame.length
-                    || !inflater.finished() && inflater.inflate(new byte[1]) > 0
+                    || (!inflater.finished() && inflater.inflate(new byte[1]) > 0)
                     || !inflater.finished()) {
-                throw new BinaryException("a packed message has not as many bytes as it says");
+                throw new BinaryException("a packed message does not have its announced size");
             }
         } catch (DataFormatException e) {
-            throw new BinaryException("a packed message is none: " + e.getMessage());
+            throw new BinaryException("a packed message is malformed: " + e.getMessage());
         } finally {
             inflater.end();
         }

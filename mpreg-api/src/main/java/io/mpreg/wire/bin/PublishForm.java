@@ -36,7 +36,7 @@ public final class PublishForm {
     private static final int IS_REPLAYED = 1;
     private static final int IS_LIKE = 8;
     private static final int IS_NEXT = 16;
-    private static final int MOST_IN_RUN = 1 << 20;
+    private static final int MAX_IN_RUN = 1 << 20;
 
     private static final Guarantee[] GUARANTEES = Guarantee.values();
 
@@ -116,8 +116,9 @@ public final class PublishForm {
         if (refers && last == null) {
             throw new BinaryException("a publication refers to one before it, and there is none");
         }
-        String topic = refers ? last.topic() : in.name();
-        Headers known = refers ? last.headers() : Headers.NONE;
+        Publication referred = refers ? last : null;
+        String topic = referred != null ? referred.topic() : in.name();
+        Headers known = referred != null ? referred.headers() : Headers.NONE;
         Headers headers = (flags & HAS_HEADERS) != 0 ? in.headers() : known;
         Payload payload = payload(in, flags);
         Publication publication = new Publication(topic, payload, headers, id, guarantee);
@@ -194,7 +195,7 @@ public final class PublishForm {
     public static void receipts(BinaryReader in, Receipts each) {
         long id = in.number();
         long count = in.number();
-        if (count > MOST_IN_RUN) {
+        if (count > MAX_IN_RUN) {
             throw new BinaryException("a reply to " + count + " requests");
         }
         Ulid first = in.ulid();
@@ -223,27 +224,13 @@ public final class PublishForm {
                 : receipt;
     }
 
-    /** Writes a message for one subscription. */
-    public static void message(BinaryWriter out, String subscription, Message<?> message) {
-        letter(out, MessageType.MESSAGE, List.of(subscription), new Letter.Of(message));
-    }
-
-    /** Writes a message for several subscriptions of one client. */
-    public static void message(BinaryWriter out, List<String> subscriptions, Message<?> message) {
-        letter(out, MessageType.MESSAGES, subscriptions, new Letter.Of(message));
-    }
-
     /** Writes a message for one or more subscriptions of one client. */
-    public static void letter(BinaryWriter out, List<String> subscriptions, Letter letter) {
+    public static void letter(BinaryWriter out, List<String> subscriptions, Letter message) {
         int type = subscriptions.size() == 1 ? MessageType.MESSAGE : MessageType.MESSAGES;
-        letter(out, type, subscriptions, letter);
-    }
 
-    private static void letter(
-            BinaryWriter out, int type, List<String> subscriptions, Letter message) {
         LastLetter last = out.lastLetter();
         boolean like = last != null && last.isLike(subscriptions, message);
-        boolean next = like && last.isBefore(message);
+        boolean next = like && last != null && last.isBefore(message);
         boolean headed = !like && !message.headers().values().isEmpty();
         out.begin(type)
                 .octet(

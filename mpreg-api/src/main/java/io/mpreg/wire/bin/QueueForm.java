@@ -22,7 +22,7 @@ import java.util.Optional;
 public final class QueueForm {
 
     /** The limit of deliveries that one request acknowledges. */
-    public static final int MOST_ACKS = 1024;
+    public static final int MAX_ACKS = 1024;
 
     private static final int HAS_ID = 1;
     private static final int HAS_HEADERS = 2;
@@ -217,7 +217,7 @@ public final class QueueForm {
     /**
      * Reads the delivery ids of a batch of acknowledgements, after the request id.
      *
-     * @throws BinaryException if it is malformed or has more than {@link #MOST_ACKS}
+     * @throws BinaryException if it is malformed or has more than {@link #MAX_ACKS}
      */
     public static List<String> acknowledged(BinaryReader in) {
         int count = count(in);
@@ -246,7 +246,7 @@ public final class QueueForm {
         BitSet failed = new BitSet();
         for (int left = count(in); left > 0; left--) {
             long place = in.number();
-            if (place >= MOST_ACKS) {
+            if (place >= MAX_ACKS) {
                 throw new BinaryException("there is no acknowledgement " + place);
             }
             failed.set((int) place);
@@ -256,9 +256,9 @@ public final class QueueForm {
 
     private static int count(BinaryReader in) {
         long count = in.number();
-        if (count > MOST_ACKS) {
+        if (count > MAX_ACKS) {
             throw new BinaryException(
-                    "at most " + MOST_ACKS + " deliveries are acknowledged at once, not " + count);
+                    "at most " + MAX_ACKS + " deliveries are acknowledged at once, not " + count);
         }
         return (int) count;
     }

@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Texts {
 
-    private static final int PLACES = 64;
-    private static final int LONGEST = 256;
+    private static final int SLOTS = 64;
+    private static final int MAX_LENGTH = 256;
     private static final long MIX = 0x9E3779B97F4A7C15L;
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     // Entries are immutable, so the slots need no synchronization.
-    private final @Nullable Known[] known = new Known[PLACES];
+    private final @Nullable Known[] known = new Known[SLOTS];
 
     private record Known(byte[] utf8, String text) {}
 
     /** Decodes a range of an array as UTF-8. */
     String of(byte[] array, int from, int length) {
-        if (length > LONGEST) {
+        if (length > MAX_LENGTH) {
             return BinaryReader.text(array, from, length);
         }
         int place = place(array, from, length);
@@ -51,6 +51,6 @@ public final class Texts {
         for (; at < from + length; at++) {
             mixed = (mixed ^ array[at]) * MIX;
         }
-        return (int) (mixed >>> Long.SIZE - Integer.numberOfTrailingZeros(PLACES));
+        return (int) (mixed >>> (Long.SIZE - Integer.numberOfTrailingZeros(SLOTS)));
     }
 }

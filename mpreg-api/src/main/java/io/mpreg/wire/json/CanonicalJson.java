@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class CanonicalJson {
 
     /** Numbers of more digits are written with an exponent. */
-    private static final int MOST_DIGITS = 40;
+    private static final int MAX_DIGITS = 40;
 
     private CanonicalJson() {}
 
@@ -47,7 +47,7 @@ public final class CanonicalJson {
             } else if (!quoted) {
                 boolean digit = i > 0 && json[i - 1] >= '0' && json[i - 1] <= '9';
                 boolean zero = c == '-' && i + 1 < json.length && json[i + 1] == '0';
-                if (c <= ' ' || c == '{' || c == '.' || zero || digit && (c == 'e' || c == 'E')) {
+                if (c <= ' ' || c == '{' || c == '.' || zero || (digit && (c == 'e' || c == 'E'))) {
                     return false;
                 }
             }
@@ -78,7 +78,7 @@ public final class CanonicalJson {
         if (stripped.signum() == 0) {
             return "0";
         }
-        if (Math.abs(whole) <= MOST_DIGITS && stripped.scale() <= MOST_DIGITS) {
+        if (Math.abs(whole) <= MAX_DIGITS && stripped.scale() <= MAX_DIGITS) {
             return stripped.toPlainString();
         }
         BigInteger value = stripped.unscaledValue();

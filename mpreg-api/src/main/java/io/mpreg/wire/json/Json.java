@@ -29,7 +29,7 @@ public final class Json {
     public static final int MAX_EXPONENT = 9_999;
 
     /** The levels of nesting that a message may add around a value. */
-    private static final int AROUND = 32;
+    private static final int ENVELOPE_DEPTH = 32;
 
     private Json() {}
 
@@ -48,7 +48,7 @@ public final class Json {
      * @throws JsonException if the text is anything else
      */
     public static @Nullable Object message(byte[] utf8) {
-        return new JsonReader(utf8, MAX_DEPTH + AROUND).document();
+        return new JsonReader(utf8, MAX_DEPTH + ENVELOPE_DEPTH).document();
     }
 
     /**

@@ -34,7 +34,7 @@ public final class JsonPieces {
             } else if (sign == '}' || sign == ']') {
                 depth--;
             }
-            if (sign == ',' && depth == 0 || depth < 0) {
+            if ((sign == ',' && depth == 0) || depth < 0) {
                 pieces.add(Arrays.copyOfRange(frame, from, at));
                 from = at + 1;
             }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 class JsonReader extends JsonScanner {
 
     /** Integers with fewer digits always fit a long; with this many they may. */
-    private static final int LONGEST_LONG = 19;
+    private static final int MAX_LONG_DIGITS = 19;
 
     private final Set<String> raw;
     private int rawDepth;
 
-    JsonReader(byte[] in, int deepest) {
-        this(in, deepest, Set.of());
+    JsonReader(byte[] in, int maxDepth) {
+        this(in, maxDepth, Set.of());
     }
 
     /**
@@ -28,8 +28,8 @@ class JsonReader extends JsonScanner {
      *
      * @param raw the fields of the outermost objects whose values are kept as text
      */
-    JsonReader(byte[] in, int deepest, Set<String> raw) {
-        super(in, deepest);
+    JsonReader(byte[] in, int maxDepth, Set<String> raw) {
+        super(in, maxDepth);
         this.raw = raw;
     }
 
@@ -97,22 +97,15 @@ class JsonReader extends JsonScanner {
         if (at >= end) {
             throw error("the text ends where a value should be");
         }
-        switch (in[at]) {
-            case '{':
-                return object();
-            case '[':
-                return array();
-            case '"':
-                return string();
-            case 't':
-                return literal("true", Boolean.TRUE);
-            case 'f':
-                return literal("false", Boolean.FALSE);
-            case 'n':
-                return literal("null", null);
-            default:
-                return number();
-        }
+        return switch (in[at]) {
+            case '{' -> object();
+            case '[' -> array();
+            case '"' -> string();
+            case 't' -> literal("true", true);
+            case 'f' -> literal("false", false);
+            case 'n' -> literal("null", null);
+            default -> number();
+        };
     }
 
     private Map<String, @Nullable Object> object() {
@@ -168,7 +161,7 @@ class JsonReader extends JsonScanner {
         }
         if (!raw.isEmpty() && Utf8.hasHalf(text)) {
             // Payloads pass through unchanged, but a name or id must be encodable in UTF-8.
-            throw new JsonException("a text has half a character, at byte " + at);
+            throw new JsonException("a string has a lone surrogate, at byte " + at);
         }
         return text.toString();
     }
@@ -177,11 +170,11 @@ class JsonReader extends JsonScanner {
         int start = at;
         boolean whole = scanNumber();
         int first = in[start] == '-' ? start + 1 : start;
-        if (whole && at - first < LONGEST_LONG) {
+        if (whole && at - first < MAX_LONG_DIGITS) {
             return whole(start, first);
         }
         String text = new String(in, start, at - start, StandardCharsets.ISO_8859_1);
-        if (whole && at - first == LONGEST_LONG) {
+        if (whole && at - first == MAX_LONG_DIGITS) {
             try {
                 return Long.valueOf(text);
             } catch (NumberFormatException e) {

@@ -7,19 +7,19 @@ class JsonScanner {
 
     final byte[] in;
     final int end;
-    private final int deepest;
+    private final int maxDepth;
     int at;
     int depth;
 
     /**
      * Creates a scanner.
      *
-     * @param deepest the nesting limit of arrays and objects
+     * @param maxDepth the nesting limit of arrays and objects
      */
-    JsonScanner(byte[] in, int deepest) {
+    JsonScanner(byte[] in, int maxDepth) {
         this.in = in;
         this.end = in.length;
-        this.deepest = deepest;
+        this.maxDepth = maxDepth;
     }
 
     /** Skips one value that fills the whole text. */
@@ -45,8 +45,8 @@ class JsonScanner {
             case '{' -> skipAll('}');
             case '[' -> skipAll(']');
             case '"' -> skipString();
-            case 't' -> literal("true", Boolean.TRUE);
-            case 'f' -> literal("false", Boolean.FALSE);
+            case 't' -> literal("true", true);
+            case 'f' -> literal("false", false);
             case 'n' -> literal("null", null);
             default -> scanNumber();
         }
@@ -69,8 +69,8 @@ class JsonScanner {
 
     /** Enters an array or object. Returns true, after skipping its end, if it is empty. */
     final boolean begin(char last) {
-        if (++depth > deepest) {
-            throw new JsonException("it is nested deeper than " + deepest);
+        if (++depth > maxDepth) {
+            throw new JsonException("it is nested deeper than " + maxDepth);
         }
         at++;
         skipSpace();
@@ -147,22 +147,14 @@ class JsonScanner {
     final char escape() {
         int kind = peek();
         at++;
-        switch (kind) {
-            case '"':
-            case '\\':
-            case '/':
-                return (char) kind;
-            case 'b':
-                return '\b';
-            case 'f':
-                return '\f';
-            case 'n':
-                return '\n';
-            case 'r':
-                return '\r';
-            case 't':
-                return '\t';
-            case 'u':
+        return switch (kind) {
+            case '"', '\\', '/' -> (char) kind;
+            case 'b' -> '\b';
+            case 'f' -> '\f';
+            case 'n' -> '\n';
+            case 'r' -> '\r';
+            case 't' -> '\t';
+            case 'u' -> {
                 int code = 0;
                 for (int i = 0; i < 4; i++) {
                     int digit = Character.digit(peek(), 16);
@@ -172,11 +164,13 @@ class JsonScanner {
                     code = code << 4 | digit;
                     at++;
                 }
-                return (char) code;
-            default:
+                yield (char) code;
+            }
+            default -> {
                 at--;
                 throw error("an unknown escape");
-        }
+            }
+        };
     }
 
     /** Skips a number and returns whether it is an integer without exponent. */

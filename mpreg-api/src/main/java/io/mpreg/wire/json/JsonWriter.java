@@ -15,7 +15,7 @@ public final class JsonWriter {
 
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
-    private static final int LONGEST_LONG = 20;
+    private static final int MAX_LONG_CHARS = 20;
 
     private byte[] out;
     private int at;
@@ -159,7 +159,7 @@ public final class JsonWriter {
             plain(Long.toString(number));
             return;
         }
-        ensure(LONGEST_LONG);
+        ensure(MAX_LONG_CHARS);
         long rest = number;
         if (rest < 0) {
             out[at++] = '-';
@@ -208,19 +208,19 @@ public final class JsonWriter {
                 put(c);
             } else if (c < 0x800) {
                 put(0xC0 | c >> 6);
-                put(0x80 | c & 0x3F);
+                put(0x80 | (c & 0x3F));
             } else if (!Character.isSurrogate(c)) {
                 put(0xE0 | c >> 12);
-                put(0x80 | c >> 6 & 0x3F);
-                put(0x80 | c & 0x3F);
+                put(0x80 | (c >> 6 & 0x3F));
+                put(0x80 | (c & 0x3F));
             } else if (Character.isHighSurrogate(c)
                     && i + 1 < text.length()
                     && Character.isLowSurrogate(text.charAt(i + 1))) {
                 int point = Character.toCodePoint(c, text.charAt(++i));
                 put(0xF0 | point >> 18);
-                put(0x80 | point >> 12 & 0x3F);
-                put(0x80 | point >> 6 & 0x3F);
-                put(0x80 | point & 0x3F);
+                put(0x80 | (point >> 12 & 0x3F));
+                put(0x80 | (point >> 6 & 0x3F));
+                put(0x80 | (point & 0x3F));
             } else {
                 half(c);
             }

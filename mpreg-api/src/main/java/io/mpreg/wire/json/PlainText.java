@@ -59,7 +59,7 @@ final class PlainText {
         }
         for (; at < utf8.length; at++) {
             byte next = utf8[at];
-            if (next >= 0 && next < ' ' || next == '"' || next == '\\' || next == '?') {
+            if ((next >= 0 && next < ' ') || next == '"' || next == '\\' || next == '?') {
                 return false;
             }
         }
@@ -82,6 +82,7 @@ final class PlainText {
         if (((word | word - ' ' * ONES | quote - ONES | slash - ONES) & TOPS) == 0) {
             return 0;
         }
-        return (word - ' ' * ONES & ~word | quote - ONES & ~quote | slash - ONES & ~slash) & TOPS;
+        return ((word - ' ' * ONES & ~word) | (quote - ONES & ~quote) | (slash - ONES & ~slash))
+                & TOPS;
     }
 }

@@ -58,7 +58,7 @@ public final class Scalars {
         if (!type.isPrimitive()) {
             return null;
         }
-        return type == boolean.class ? Boolean.FALSE : type == char.class ? '\0' : of(0L, type);
+        return type == boolean.class ? false : type == char.class ? '\0' : of(0L, type);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class Scalars {
             return conversion.apply(decimal);
         } catch (ArithmeticException e) {
             boolean fraction = decimal.stripTrailingZeros().scale() > 0;
-            throw wrong(scalar, type, fraction ? ", which is whole" : ", it is out of range");
+            throw wrong(scalar, type, fraction ? ", it has a fraction" : ", it is out of range");
         }
     }
 
@@ -150,7 +150,7 @@ public final class Scalars {
         String text = scalar instanceof String ? "'" + scalar + "'" : scalar.toString();
         return new JsonException(
                 (text.length() > QUOTED ? text.substring(0, QUOTED) + "..." : text)
-                        + " is no "
+                        + " is not a valid "
                         + type.getSimpleName()
                         + why);
     }

@@ -9,9 +9,9 @@ import io.mpreg.api.MpregRequestException;
  */
 public final class NameGrammar {
 
-    private static final int LONGEST_QUEUE = 200;
+    private static final int MAX_QUEUE_LENGTH = 200;
     private static final String QUEUE_SIGNS = "._-:/@%+=";
-    private static final int LONGEST_REGION = 128;
+    private static final int MAX_REGION_LENGTH = 128;
     private static final String REGION_SIGNS = "_-./@%+=";
 
     private NameGrammar() {}
@@ -25,14 +25,14 @@ public final class NameGrammar {
         if (name.isEmpty()) {
             throw MpregRequestException.field("queue", "the name is empty");
         }
-        if (name.length() > LONGEST_QUEUE) {
+        if (name.length() > MAX_QUEUE_LENGTH) {
             throw MpregRequestException.field(
                     "queue",
                     "the name has "
                             + name.length()
                             + " characters, at most "
-                            + LONGEST_QUEUE
-                            + " may be");
+                            + MAX_QUEUE_LENGTH
+                            + " are allowed");
         }
         for (int i = 0; i < name.length(); ) {
             int c = name.codePointAt(i);
@@ -43,7 +43,7 @@ public final class NameGrammar {
                                 + (i + 1)
                                 + " of '"
                                 + name
-                                + "' is none of letters, digits and . _ - : / @ % + =");
+                                + "' is not a letter, a digit or one of . _ - : / @ % + =");
             }
             i += Character.charCount(c);
         }
@@ -55,24 +55,28 @@ public final class NameGrammar {
      * @throws MpregRequestException saying what is wrong with it
      */
     public static void checkRegion(String name) {
-        if (name.isEmpty() || name.length() > LONGEST_REGION) {
+        if (name.isEmpty() || name.length() > MAX_REGION_LENGTH) {
             throw MpregRequestException.field(
                     "region",
-                    "it has " + name.length() + " characters, 1 to " + LONGEST_REGION + " may be");
+                    "it has "
+                            + name.length()
+                            + " characters, 1 to "
+                            + MAX_REGION_LENGTH
+                            + " are allowed");
         }
         if (!isRegion(name)) {
             throw MpregRequestException.field(
                     "region",
                     "'"
                             + name
-                            + "' holds something else than letters, digits and any of "
+                            + "' has characters other than letters, digits and any of "
                             + REGION_SIGNS);
         }
     }
 
     /** Returns whether a text can be the name of a region. */
     public static boolean isRegion(String name) {
-        if (name.isEmpty() || name.length() > LONGEST_REGION) {
+        if (name.isEmpty() || name.length() > MAX_REGION_LENGTH) {
             return false;
         }
         for (int i = 0; i < name.length(); i++) {

@@ -91,7 +91,8 @@ public final class TopicGrammar {
         }
         if (segments > MAX_SEGMENTS) {
             throw MpregRequestException.field(
-                    field, "it has " + segments + " segments, at most " + MAX_SEGMENTS + " may be");
+                    field,
+                    "it has " + segments + " segments, at most " + MAX_SEGMENTS + " are allowed");
         }
         if (text.length() * 3 > MAX_BYTES
                 && text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {

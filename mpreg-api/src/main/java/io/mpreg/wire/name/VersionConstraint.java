@@ -74,6 +74,8 @@ public record VersionConstraint(String text, List<Bound> bounds) {
         EQUAL("=", c -> c == 0);
 
         private final String sign;
+
+        @SuppressWarnings("ImmutableEnumChecker") // the predicates are stateless
         private final IntPredicate accepts;
 
         Operator(String sign, IntPredicate accepts) {

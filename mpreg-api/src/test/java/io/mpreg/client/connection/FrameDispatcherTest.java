@@ -10,8 +10,8 @@ import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.InvokeForm;
-import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.TestMessages;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,9 +76,9 @@ class FrameDispatcherTest {
                     int from = random.nextInt(3);
                     int to = from + 1 + random.nextInt(3 - from);
                     if (to - from == 1) {
-                        PublishForm.message(out, all.get(from), message(number));
+                        TestMessages.write(out, all.get(from), message(number));
                     } else {
-                        PublishForm.message(out, all.subList(from, to), message(number));
+                        TestMessages.write(out, all.subList(from, to), message(number));
                     }
                     for (String id : all.subList(from, to)) {
                         expected.get(id).add(number);
@@ -98,7 +98,7 @@ class FrameDispatcherTest {
             noted.came.put("b", new ArrayList<>());
             BinaryWriter out = new BinaryWriter();
             for (long number = 0; number < 100; number++) {
-                PublishForm.message(out, List.of("a", "b"), message(number));
+                TestMessages.write(out, List.of("a", "b"), message(number));
             }
             arrivals(threads, noted).binary(out.array(), 0, out.size());
             assertThat(noted.calls).isEqualTo(1);

@@ -50,7 +50,7 @@ class HeartbeatTest {
     }
 
     @Test
-    void whatCannotBeAskedCountsAsNotAnswered() {
+    void anUnsentPingCountsAsUnanswered() {
         started(
                 () -> {
                     throw MpregException.of(ErrorCode.LIMIT_REACHED, "full");

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 class LeaderFollowerTest {
 
     private final ByHand threads = new ByHand();
-    private final LeaderFollower shift = new LeaderFollower(threads);
+    private final LeaderFollower leader = new LeaderFollower(threads);
     private final InlineEligibility quick = new InlineEligibility();
     private final List<String> done = new ArrayList<>();
-    private int reliefs;
+    private int replacements;
 
     /** Threads that run when the test says so. */
     private static final class ByHand implements ClientThreads {
@@ -72,9 +72,9 @@ class LeaderFollowerTest {
     }
 
     private void begin() {
-        shift.begin(
+        leader.begin(
                 () -> {
-                    reliefs++;
+                    replacements++;
                     return true;
                 });
     }
@@ -86,17 +86,17 @@ class LeaderFollowerTest {
     }
 
     @Test
-    void onlyWhatHasProvenToBeQuickRunsWhereItIsRead() {
+    void onlyQuickCallbacksRunOnTheReaderThread() {
         begin();
-        shift.run(() -> done.add("early"), quick);
-        assertThat(shift.work()).isTrue();
+        leader.run(() -> done.add("early"), quick);
+        assertThat(leader.work()).isTrue();
         assertThat(done).isEmpty();
         threads.settle();
         assertThat(done).containsExactly("early");
         prove();
-        shift.run(() -> done.add("quick"), quick);
+        leader.run(() -> done.add("quick"), quick);
         assertThat(done).containsExactly("early");
-        assertThat(shift.work()).isTrue();
+        assertThat(leader.work()).isTrue();
         assertThat(done).containsExactly("early", "quick");
         assertThat(threads.callbacks).isEmpty();
     }
@@ -105,8 +105,8 @@ class LeaderFollowerTest {
     void itProvesItselfOnThreadsForCallbacks() {
         begin();
         for (int i = 0; i < 100; i++) {
-            shift.run(() -> {}, quick);
-            shift.work();
+            leader.run(() -> {}, quick);
+            leader.work();
             threads.settle();
         }
         assertThat(quick.isQuick()).isTrue();
@@ -123,8 +123,8 @@ class LeaderFollowerTest {
         threads.shares = false;
         begin();
         prove();
-        shift.run(() -> done.add("x"), quick);
-        assertThat(shift.work()).isTrue();
+        leader.run(() -> done.add("x"), quick);
+        assertThat(leader.work()).isTrue();
         assertThat(done).isEmpty();
         assertThat(threads.callbacks).hasSize(1);
     }
@@ -133,24 +133,24 @@ class LeaderFollowerTest {
     void anotherThreadReadsWhenOneIsHeldUp() {
         begin();
         prove();
-        shift.run(
+        leader.run(
                 () -> {
                     done.add("slow");
                     threads.passes(15);
-                    assertThat(reliefs).isZero();
+                    done.add("replaced " + replacements);
                     threads.passes(10);
-                    assertThat(reliefs).isEqualTo(1);
+                    done.add("replaced " + replacements);
                     threads.settle();
                 },
                 quick);
-        shift.run(() -> done.add("behind it"), quick);
-        assertThat(shift.work()).isFalse();
-        assertThat(done).containsExactly("slow", "behind it");
-        assertThat(shift.work()).isTrue();
+        leader.run(() -> done.add("behind it"), quick);
+        assertThat(leader.work()).isFalse();
+        assertThat(done).containsExactly("slow", "replaced 0", "replaced 1", "behind it");
+        assertThat(leader.work()).isTrue();
     }
 
     @Test
-    void whoWaitsIsHeldUpSooner() throws Exception {
+    void aBlockedReaderIsReplacedSooner() throws Exception {
         begin();
         prove();
         Thread reader = Thread.currentThread();
@@ -164,7 +164,7 @@ class LeaderFollowerTest {
                             threads.passes(5);
                             until.countDown();
                         });
-        shift.run(
+        leader.run(
                 () -> {
                     other.start();
                     try {
@@ -174,48 +174,48 @@ class LeaderFollowerTest {
                     }
                 },
                 quick);
-        assertThat(shift.work()).isFalse();
+        assertThat(leader.work()).isFalse();
         other.join();
-        assertThat(reliefs).isEqualTo(1);
+        assertThat(replacements).isEqualTo(1);
         assertThat(quick.isQuick()).isFalse();
     }
 
     @Test
-    void whoWaitsForAReplyIsRelievedAtOnce() {
+    void aReaderThatWaitsForAReplyIsReplacedAtOnce() {
         begin();
         prove();
-        shift.beforeBlocking();
-        assertThat(reliefs).isZero();
-        shift.run(shift::beforeBlocking, quick);
-        assertThat(shift.work()).isFalse();
-        assertThat(reliefs).isEqualTo(1);
+        leader.beforeBlocking();
+        assertThat(replacements).isZero();
+        leader.run(leader::beforeBlocking, quick);
+        assertThat(leader.work()).isFalse();
+        assertThat(replacements).isEqualTo(1);
         assertThat(quick.isQuick()).isFalse();
     }
 
     @Test
-    void whoIsNotRelievedGoesOn() {
-        shift.begin(() -> false);
+    void aReaderWithoutAReplacementGoesOn() {
+        leader.begin(() -> false);
         prove();
-        shift.run(shift::beforeBlocking, quick);
-        shift.run(() -> done.add("next"), quick);
-        assertThat(shift.work()).isTrue();
+        leader.run(leader::beforeBlocking, quick);
+        leader.run(() -> done.add("next"), quick);
+        assertThat(leader.work()).isTrue();
         assertThat(done).containsExactly("next");
     }
 
     @Test
-    void whatTakesTooLongTogetherIsSharedOut() {
+    void callbacksBeyondTheBudgetGoToOtherThreads() {
         begin();
         prove();
         for (int i = 0; i < 10; i++) {
             String name = "" + i;
-            shift.run(
+            leader.run(
                     () -> {
                         done.add(name);
                         threads.nanos += 300_000;
                     },
                     quick);
         }
-        assertThat(shift.work()).isTrue();
+        assertThat(leader.work()).isTrue();
         assertThat(done).containsExactly("0", "1", "2", "3");
         threads.settle();
         assertThat(done).hasSize(10);
@@ -225,13 +225,13 @@ class LeaderFollowerTest {
     void aCallbackThatFailsDoesNotEndTheReading() {
         begin();
         prove();
-        shift.run(
+        leader.run(
                 () -> {
                     throw new IllegalStateException("on purpose");
                 },
                 quick);
-        shift.run(() -> done.add("next"), quick);
-        assertThat(shift.work()).isTrue();
+        leader.run(() -> done.add("next"), quick);
+        assertThat(leader.work()).isTrue();
         assertThat(done).containsExactly("next");
     }
 
@@ -239,14 +239,14 @@ class LeaderFollowerTest {
     void nobodyLooksAfterAnIdleConnection() {
         begin();
         prove();
-        shift.run(() -> {}, quick);
-        shift.work();
+        leader.run(() -> {}, quick);
+        leader.work();
         for (int i = 0; i < 30; i++) {
             threads.passes(5);
         }
         assertThat(threads.timers).isEmpty();
-        shift.run(() -> {}, quick);
-        shift.work();
+        leader.run(() -> {}, quick);
+        leader.work();
         assertThat(threads.timers).hasSize(1);
     }
 }

@@ -67,7 +67,7 @@ class PendingRequestsTest {
     }
 
     @Test
-    void whoeverWatchesTooLateBlamesNobody() {
+    void aLateSweepCausesNoTimeout() {
         sent();
         threads.hang(Duration.ofMinutes(10));
         PendingRequests.Entry young = sent();
@@ -79,7 +79,7 @@ class PendingRequestsTest {
     }
 
     @Test
-    void whatIsTakenOutInARunIsCountedWithIt() {
+    void aRunOfRepliesIsCountedTogether() {
         List<PendingRequests.Entry> entries = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             entries.add(sent());

@@ -110,7 +110,7 @@ class ReplyTest {
     }
 
     @Test
-    void whoWaitsIsWokenByTheThreadThatReceives() throws Exception {
+    void theReaderWakesAWaitingThread() throws Exception {
         Reply.Mapped<String> reply = reply();
         FutureTask<String> waiting = waiting(reply);
         assertThat(reply.arrived(value("x"))).isTrue();
@@ -167,7 +167,7 @@ class ReplyTest {
     }
 
     @Test
-    void whoHasWaitedLongEnoughGetsItLater() throws Exception {
+    void aReplyStillArrivesAfterAWaitTimedOut() throws Exception {
         Reply.Mapped<String> reply = reply();
         assertThatThrownBy(() -> reply.get(1, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
@@ -177,7 +177,7 @@ class ReplyTest {
     }
 
     @Test
-    void whoIsInterruptedWaitsNoLonger() throws Exception {
+    void anInterruptEndsTheWait() throws Exception {
         Reply.Mapped<String> reply = reply();
         Thread.currentThread().interrupt();
         assertThatThrownBy(reply::get).isInstanceOf(InterruptedException.class);
@@ -185,7 +185,7 @@ class ReplyTest {
     }
 
     @Test
-    void whoWaitsLearnsThatAnotherGaveUp() throws Exception {
+    void aCancellationEndsTheWait() throws Exception {
         Reply.Mapped<String> reply = reply();
         FutureTask<String> waiting = waiting(reply);
         reply.cancel(false);
@@ -194,7 +194,7 @@ class ReplyTest {
     }
 
     @Test
-    void whatCannotBeReadIsAFailure() {
+    void anUnreadableReplyIsAFailure() {
         Reply.Mapped<String> reply = reply();
         reply.arrived(new Fields(Map.of("v", 7)));
         reply.finish();
@@ -202,7 +202,7 @@ class ReplyTest {
     }
 
     @Test
-    void whatIsAttachedToARequestRunsUnderTheCorrelationIdOfItsCaller() {
+    void aContinuationRunsUnderTheCorrelationIdOfItsCaller() {
         Reply.Mapped<String> reply = Correlation.call("order-17", this::reply);
         CompletableFuture<Optional<String>> seen = reply.thenApply(value -> Correlation.current());
         reply.arrived(value("x"));

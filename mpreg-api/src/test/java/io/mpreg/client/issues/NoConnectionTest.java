@@ -46,8 +46,8 @@ class NoConnectionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "401, wants to know its clients, NOT_AUTHENTICATED",
-        "403, does not let this client in, FORBIDDEN",
+        "401, requires authentication, NOT_AUTHENTICATED",
+        "403, denies access to this client, FORBIDDEN",
         "404, no node at this path, UNAVAILABLE",
         "503, starting or stopping, UNAVAILABLE",
         "200, does not open a WebSocket, UNAVAILABLE"

@@ -1,5 +1,6 @@
 package io.mpreg.client.link;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -174,7 +175,7 @@ class SocketLinkTest {
     void failsWithWhatTheServerAnswers() throws Exception {
         CompletionStage<Link> opening = opening();
         server.accept();
-        server.raw("HTTP/1.1 503 Not Now\r\nContent-Length: 0\r\n\r\n".getBytes());
+        server.raw("HTTP/1.1 503 Not Now\r\nContent-Length: 0\r\n\r\n".getBytes(UTF_8));
         assertThatThrownBy(() -> opening.toCompletableFuture().join())
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(MpregUnavailableException.class)
@@ -185,7 +186,7 @@ class SocketLinkTest {
     void failsWhereItIsNotKnown() throws Exception {
         CompletionStage<Link> opening = opening();
         server.accept();
-        server.raw("HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n".getBytes());
+        server.raw("HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n".getBytes(UTF_8));
         assertThatThrownBy(() -> opening.toCompletableFuture().join())
                 .cause()
                 .isInstanceOfSatisfying(
@@ -198,9 +199,14 @@ class SocketLinkTest {
         CompletionStage<Link> opening = opening();
         server.accept();
         server.raw(
-                ("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n"
-                                + "Connection: Upgrade\r\nSec-WebSocket-Accept: x\r\n\r\n")
-                        .getBytes());
+                """
+                HTTP/1.1 101 Switching Protocols\r
+                Upgrade: websocket\r
+                Connection: Upgrade\r
+                Sec-WebSocket-Accept: x\r
+                \r
+                """
+                        .getBytes(UTF_8));
         assertThatThrownBy(() -> opening.toCompletableFuture().join())
                 .hasCauseInstanceOf(MpregUnavailableException.class);
     }
@@ -238,7 +244,7 @@ class SocketLinkTest {
             assertThat(frame.payload().length).isLessThanOrEqualTo(64 * 1024);
             io.mpreg.wire.bin.BinaryReader in = new io.mpreg.wire.bin.BinaryReader(frame.payload());
             while (in.next() >= 0) {
-                assertThat(new String(in.rest())).contains("\"n\":" + seen++ + ",");
+                assertThat(new String(in.rest(), UTF_8)).contains("\"n\":" + seen++ + ",");
             }
         }
         assertThat(all.size()).isZero();
@@ -248,14 +254,14 @@ class SocketLinkTest {
     void sendsEachTextByItselfInJson() throws Exception {
         Link link = open(JSON, NOTHING);
         assertThat(link.isBinary()).isFalse();
-        link.send("{}".getBytes());
+        link.send("{}".getBytes(UTF_8));
         link.send(Request.op("ping"), 1, true);
-        assertThat(server.next().payload()).isEqualTo("{}".getBytes());
+        assertThat(server.next().payload()).isEqualTo("{}".getBytes(UTF_8));
         RawServer.Got second = server.next();
         assertThat(second.opcode()).isEqualTo(0x81);
-        assertThat(new String(second.payload())).contains("ping");
-        server.raw(RawServer.frame(0x81, "{\"op\":\"ok\"}".getBytes()));
-        assertThat(noted.next()).isEqualTo("{\"op\":\"ok\"}".getBytes());
+        assertThat(new String(second.payload(), UTF_8)).contains("ping");
+        server.raw(RawServer.frame(0x81, "{\"op\":\"ok\"}".getBytes(UTF_8)));
+        assertThat(noted.next()).isEqualTo("{\"op\":\"ok\"}".getBytes(UTF_8));
     }
 
     @Test

@@ -71,7 +71,7 @@ class AssemblyTest {
     }
 
     @Test
-    void whatIsTooLongIsRefusedWithItsFirstPart() {
+    void anOversizedMessageIsRefusedWithItsFirstPart() {
         assertThatThrownBy(() -> assembly.take(part(1, true, false, 10, (int) MOST + 1)))
                 .isInstanceOfSatisfying(
                         MpregException.class,

@@ -53,7 +53,7 @@ class PublishFormTest {
     }
 
     private static Object write(BinaryWriter out, Random random) {
-        long id = random.nextLong() >>> 1 + random.nextInt(60);
+        long id = random.nextLong() >>> (1 + random.nextInt(60));
         Ulid ulid = new Ulid(random.nextLong(), random.nextLong());
         switch (random.nextInt(4)) {
             case 0 -> {
@@ -100,7 +100,7 @@ class PublishFormTest {
                                 Instant.ofEpochMilli(random.nextInt() & 0x7FFFFFFF),
                                 random.nextBoolean());
                 String subscription = text(random);
-                PublishForm.message(out, subscription, message);
+                TestMessages.write(out, subscription, message);
                 return new PublishForm.Pushed(subscription, message);
             }
         }
@@ -152,9 +152,9 @@ class PublishFormTest {
                         random.nextBoolean() ? List.of("s" + random.nextInt(2)) : List.of("p", "q");
                 for (BinaryWriter one : List.of(out, plain)) {
                     if (to.size() == 1) {
-                        PublishForm.message(one, to.get(0), message);
+                        TestMessages.write(one, to.get(0), message);
                     } else {
-                        PublishForm.message(one, to, message);
+                        TestMessages.write(one, to, message);
                     }
                 }
                 written.add(new PublishForm.Shared(to, message));
@@ -222,12 +222,12 @@ class PublishFormTest {
         Instant time = Instant.ofEpochMilli(5);
         BinaryWriter out = new BinaryWriter();
         out.refers(true);
-        PublishForm.message(
+        TestMessages.write(
                 out,
                 "s",
                 new Message<>(new Ulid(1, 1), "t", payload, payload, Headers.NONE, time, false));
         int first = out.size();
-        PublishForm.message(
+        TestMessages.write(
                 out,
                 "s",
                 new Message<>(new Ulid(1, 2), "t", payload, payload, Headers.NONE, time, false));
@@ -241,7 +241,7 @@ class PublishFormTest {
                 .isInstanceOf(BinaryException.class)
                 .hasMessageContaining("refers to one before it");
         out.clear();
-        PublishForm.message(
+        TestMessages.write(
                 out,
                 "s",
                 new Message<>(new Ulid(1, 3), "t", payload, payload, Headers.NONE, time, false));
@@ -260,7 +260,7 @@ class PublishFormTest {
                         Instant.ofEpochMilli(17),
                         false);
         BinaryWriter out = new BinaryWriter();
-        PublishForm.message(out, List.of("one", "two"), message);
+        TestMessages.write(out, List.of("one", "two"), message);
         BinaryReader in = new BinaryReader(out.toBytes());
         assertThat(in.next()).isEqualTo(MessageType.MESSAGES);
         List<PublishForm.Pushed> read = new ArrayList<>();
@@ -287,7 +287,7 @@ class PublishFormTest {
                         Instant.ofEpochMilli(17),
                         true);
         BinaryWriter out = new BinaryWriter();
-        PublishForm.message(out, "one", message);
+        TestMessages.write(out, "one", message);
         BinaryReader in = new BinaryReader(out.toBytes());
         assertThat(PublishForm.shared(in, in.next()))
                 .isEqualTo(new PublishForm.Shared(List.of("one"), message));
@@ -347,7 +347,7 @@ class PublishFormTest {
             String text =
                     "t".repeat(random.nextInt(20))
                             + random.nextInt(100)
-                            + (char) (random.nextInt(500));
+                            + (char) random.nextInt(500);
             BinaryWriter out = new BinaryWriter();
             out.begin(MessageType.JSON).text(text).text(text).end();
             BinaryReader in = new BinaryReader(out.toBytes(), texts);

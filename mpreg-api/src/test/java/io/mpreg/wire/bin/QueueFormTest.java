@@ -57,7 +57,7 @@ class QueueFormTest {
     }
 
     private static Object write(BinaryWriter out, Random random) {
-        long id = random.nextLong() >>> 1 + random.nextInt(60);
+        long id = random.nextLong() >>> (1 + random.nextInt(60));
         Ulid ulid = new Ulid(random.nextLong(), random.nextLong());
         switch (random.nextInt(7)) {
             case 0 -> {
@@ -193,7 +193,7 @@ class QueueFormTest {
     @Test
     void refusesMoreAcknowledgementsThanOneRequestMayHold() {
         BinaryWriter out = new BinaryWriter();
-        QueueForm.acks(out, 1, Collections.nCopies(QueueForm.MOST_ACKS + 1, "d"));
+        QueueForm.acks(out, 1, Collections.nCopies(QueueForm.MAX_ACKS + 1, "d"));
         BinaryReader in = new BinaryReader(out.toBytes());
         in.next();
         in.number();

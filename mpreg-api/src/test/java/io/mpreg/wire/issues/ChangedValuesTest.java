@@ -77,7 +77,7 @@ class ChangedValuesTest {
         byte[] frame = "{\"payload\":\"\\ud83d\",\"headers\":{\"k\":\"\\ud83d\"}}".getBytes(UTF_8);
         assertThatThrownBy(() -> Json.parse(frame, Set.of("payload")))
                 .isInstanceOf(JsonException.class)
-                .hasMessageStartingWith("headers: a text has half a character");
+                .hasMessageStartingWith("headers: a string has a lone surrogate");
     }
 
     @ParameterizedTest
@@ -91,7 +91,7 @@ class ChangedValuesTest {
                 "\u0080",
                 "\u00e2\u0082"
             })
-    void whatIsNotUtf8IsRefused(String bytes) {
+    void malformedUtf8IsRefused(String bytes) {
         for (String around : List.of("\"%s\"", "\"abcdefgh%s\"", "{\"k%s\":1}", "[\"\\n%s\"]")) {
             byte[] text = around.formatted(bytes).getBytes(ISO_8859_1);
             assertThatThrownBy(() -> Json.parse(text)).isInstanceOf(JsonException.class);

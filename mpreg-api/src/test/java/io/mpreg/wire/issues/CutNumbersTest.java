@@ -186,7 +186,7 @@ class CutNumbersTest {
     }
 
     @Test
-    void whatIsAbsentIsZeroEmptyOrFalse() {
+    void anAbsentFieldIsZeroEmptyOrFalse() {
         for (ValueCodec codec : CODECS) {
             All all = codec.decode(Payload.json("{}"), All.class);
             assertThat(all)
@@ -227,7 +227,7 @@ class CutNumbersTest {
     }
 
     @Test
-    void whatAnApplicationConvertsItselfIsLeftToIt() {
+    void customConversionsAreLeftToTheApplication() {
         Bean bean = JSONB.decode(Payload.json("{\"formatted\": \"1,234\"}"), Bean.class);
         assertThat(bean.formatted).isEqualTo(1234);
     }
@@ -239,7 +239,7 @@ class CutNumbersTest {
             for (Class<?> type :
                     List.of(int.class, Integer.class, short.class, OptionalInt.class)) {
                 assertThatThrownBy(() -> codec.decode(Payload.json("3000000000"), type))
-                        .hasMessageContaining("3000000000 is no ");
+                        .hasMessageContaining("3000000000 is not a valid ");
             }
         }
     }
