@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Acknowledges deliveries of this node that were acknowledged together: those of one queue take its
- * lock once, and are stored and shown once.
+ * Acknowledges a batch of this node's deliveries. Consecutive deliveries of one queue share one
+ * step under its lock and one confirmation.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -20,11 +20,10 @@ public final class Acknowledgements {
     private Acknowledgements() {}
 
     /**
-     * Acknowledges deliveries.
+     * Acknowledges deliveries that consumers of this node have received.
      *
-     * @param deliveries what consumers of this node have got
-     * @return the places of those that were acknowledged by this, when all of them are as safe as
-     *     their queues say; fails if one cannot be stored
+     * @return the indexes of the deliveries that this call settled, once all are durable; fails if
+     *     one cannot be stored
      */
     public static CompletionStage<BitSet> of(List<? extends Delivery<?>> deliveries) {
         BitSet all = new BitSet(deliveries.size());
@@ -58,6 +57,6 @@ public final class Acknowledgements {
             return known;
         }
         throw new IllegalArgumentException(
-                "delivery " + delivery.id() + " is not one of this node, but of a client to one");
+                "delivery " + delivery.id() + " belongs to a remote client, not to this node");
     }
 }

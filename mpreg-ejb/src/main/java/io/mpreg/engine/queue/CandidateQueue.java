@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * A queue that could get a topic-routed message.
  *
- * @param priority the highest of its bindings that match
- * @param weight of the binding with that priority
- * @param patterns all that match
+ * @param priority the highest priority of its matching bindings
+ * @param weight the weight of that binding
+ * @param patterns all matching patterns
  */
 record CandidateQueue(LiveQueue queue, int priority, int weight, List<String> patterns) {
 
@@ -23,7 +23,7 @@ record CandidateQueue(LiveQueue queue, int priority, int weight, List<String> pa
         patterns = List.copyOf(patterns);
     }
 
-    /** The same queue, by another binding as well. */
+    /** Merges another matching binding of the same queue. */
     CandidateQueue with(CandidateQueue other) {
         List<String> all = new ArrayList<>(patterns);
         all.addAll(other.patterns);

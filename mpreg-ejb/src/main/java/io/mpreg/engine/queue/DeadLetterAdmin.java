@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The dead letters of a queue: shows them, sends them again, removes them. */
+/** Lists, redrives and purges the dead letters of a queue. */
 final class DeadLetterAdmin {
 
     private final QueueEngine engine;
@@ -36,12 +36,12 @@ final class DeadLetterAdmin {
     }
 
     /**
-     * Shows dead letters.
+     * Lists a page of dead letters.
      *
-     * @param ids of which messages; of all if there are none
-     * @param after the number of the last one of the page before
-     * @param sink takes the next one; false if it has no room for it
-     * @return the number of the last one of this page; empty if there is no more
+     * @param ids the message ids to list; empty for all
+     * @param after the number of the previous page's last dead letter
+     * @param sink returns false if the dead letter does not fit on the page
+     * @return the number of this page's last dead letter; empty after the last page
      */
     Optional<Long> list(Set<Ulid> ids, int limit, long after, Predicate<DeadLetter> sink) {
         List<DeadLetters.Dead> next =
@@ -77,12 +77,11 @@ final class DeadLetterAdmin {
                 Instant.ofEpochMilli(dead.cause().diedAt()));
     }
 
-    /** A dead letter of that message. */
     Optional<DeadLetter> find(Ulid id) {
         return select(Set.of(id), 1).stream().findFirst().map(this::letter);
     }
 
-    /** The sending again of dead letters, which has to be begun. */
+    /** Prepares a redrive, which the caller has to begin. */
     Redrive redrive(RedriveSpec spec) {
         LiveQueue target = spec.to().isPresent() ? engine.get(spec.to().get()) : queue;
         double rate = spec.ratePerSecond().orElse(Redrive.UNLIMITED);

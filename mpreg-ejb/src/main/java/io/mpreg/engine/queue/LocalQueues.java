@@ -55,9 +55,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends and consumes on behalf of one client; consumer ids belong to it.
+ * The queue API for one client of this node. Consumer ids are scoped to the client.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class LocalQueues implements QueueClient {
 
@@ -73,17 +73,15 @@ final class LocalQueues implements QueueClient {
     private final Completions completions;
     private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
 
-    /**
-     * @param makes whether sending to a queue that does not exist may make it
-     */
+    /** Creates a client. Its sends may create a missing queue only if {@code autoCreate} is set. */
     LocalQueues(
             QueueEngine engine,
             QueueContext shared,
             TopicSender topicSending,
             ClientContext context,
-            boolean makes) {
+            boolean autoCreate) {
         this.engine = engine;
-        this.autoCreate = makes;
+        this.autoCreate = autoCreate;
         this.shared = shared;
         this.topicSending = topicSending;
         this.context = context;
@@ -96,7 +94,7 @@ final class LocalQueues implements QueueClient {
         if (engine.create(spec)) {
             return true;
         }
-        // A client over a connection learns it by itself.
+        // A remote client learns of the differences itself.
         if (context.caller().origin() != Caller.Origin.REMOTE) {
             warn(spec);
         }
@@ -226,7 +224,7 @@ final class LocalQueues implements QueueClient {
         LiveQueue queue = own(spec.queue());
         String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
         end(consumers.remove(id));
-        @SuppressWarnings({"unchecked", "rawtypes"}) // the codec makes what the type says
+        @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
         DeliveryListener<Object> any = (DeliveryListener) listener;
         LocalConsumer consumer =
                 queue.attach(spec, id, new LocalConsumer.Client(context, completions), type, any);
@@ -242,14 +240,14 @@ final class LocalQueues implements QueueClient {
         return new QueueInspector(engine.get(queue)).browse(atLeastOne(limit));
     }
 
-    /** Shows a page of the messages that wait; returns the cursor for the next. */
+    /** Lists a page of waiting messages and returns the next cursor. */
     Optional<String> browse(QueuePages.Page page, Predicate<WaitingMessage> sink) {
         return new QueueInspector(engine.get(page.queue()))
                 .browse(atLeastOne(page.limit()), BrowsePosition.of(page.after()), sink)
                 .map(BrowsePosition::cursor);
     }
 
-    /** Shows a page of the dead letters; returns the cursor for the next. */
+    /** Lists a page of dead letters and returns the next cursor. */
     Optional<String> deadLetters(
             QueuePages.Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
         long after = page.after().map(BrowsePosition::number).orElse(-1L);
@@ -297,7 +295,7 @@ final class LocalQueues implements QueueClient {
         context.gate().admitQueue(context.caller(), queue);
     }
 
-    /** The queue of that name, which this client may change and consume from. */
+    /** Returns a queue after checking that this client may change it and consume from it. */
     private LiveQueue own(String queue) {
         admit(queue);
         return engine.get(queue);
@@ -308,7 +306,9 @@ final class LocalQueues implements QueueClient {
         return known == null ? null : known.writer().refusal(message.guarantee());
     }
 
-    /* What is admitted, and not refused at once. */
+    /*
+     * Starts a send that has passed the gate and the early capacity check.
+     */
     private CompletableFuture<SendReceipt> begin(
             String name,
             QueueMessage message,
@@ -338,7 +338,9 @@ final class LocalQueues implements QueueClient {
         return message.messageId().orElseGet(shared.ulids::next);
     }
 
-    /* What a message is in a queue; the queue's lifetime counts where it has none of its own. */
+    /*
+     * Adds the send time, the consumer groups and the queue's defaults to a message.
+     */
     private StoredMessage stamped(
             LiveQueue queue,
             Ulid id,
@@ -362,12 +364,12 @@ final class LocalQueues implements QueueClient {
         boolean waits = !message.delay().isZero() || message.deliverAt().isPresent();
         if (message.guarantee() == Guarantee.FIRE_AND_FORGET && waits) {
             throw MpregRequestException.field(
-                    "delayMs", "a message that is for those who are there now cannot wait");
+                    "delayMs", "a FIRE_AND_FORGET message cannot be delayed");
         }
         boolean timed = waits || message.timeToLive().isPresent();
         long now = timed ? shared.millis() : 0;
         long due = message.delay().isZero() ? 0 : Deadlines.after(now, message.delay());
-        // One in the past is for at once, also where the queue has a delay.
+        // A time in the past means now, even if the queue has a delay.
         long notBefore =
                 message.deliverAt().map(time -> Math.max(now, Deadlines.millis(time))).orElse(0L);
         return new DeliveryTerms(

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The queues of one node.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * <p><b>Failure.</b> After {@link #close} every request fails with {@link ErrorCode#UNAVAILABLE}.
  */
@@ -51,7 +51,7 @@ public final class QueueEngine implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Brings back what the store remembers.
+     * Recovers the queues from the store, without a memory limit.
      *
      * @param store closed with the engine
      * @throws io.mpreg.api.MpregStorageException if the store cannot be read
@@ -68,10 +68,10 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     /**
-     * Brings back what the store remembers.
+     * Recovers the queues from the store.
      *
      * @param store closed with the engine
-     * @param memory where what queues keep on the heap is booked
+     * @param memory the budget for the queues' heap use
      * @throws io.mpreg.api.MpregStorageException if the store cannot be read
      */
     public QueueEngine(
@@ -133,24 +133,24 @@ public final class QueueEngine implements AutoCloseable {
         return ulids.next().low();
     }
 
-    /** Queues for one client; consumer ids belong to what this returns. */
+    /** Creates a client with its own scope of consumer ids. */
     public QueueClient client(ClientContext context) {
         return new LocalQueues(this, shared, topicSending, context, true);
     }
 
-    /** The same for a client that makes no queue by sending to it. */
+    /** Creates a client whose sends never create a queue. */
     public QueueClient existing(ClientContext context) {
         return new LocalQueues(this, shared, topicSending, context, false);
     }
 
-    /** How many topic-routed copies were left out because a send would have reached too many. */
+    /** Returns the number of topic-routed copies skipped because of the fan-out limit. */
     public long leftOut() {
         return topicSending.leftOut();
     }
 
     /**
-     * Ends all deliveries and sending, waits a bounded time for listeners at work, and closes the
-     * store. What was not acknowledged is delivered after the next start.
+     * Stops deliveries and sends, waits a bounded time for running listeners, and closes the store.
+     * Unacknowledged messages are delivered after the next start.
      */
     @Override
     public void close() {
@@ -167,29 +167,24 @@ public final class QueueEngine implements AutoCloseable {
         for (LiveQueue queue : queues.values()) {
             for (LocalConsumer consumer : queue.consumers()) {
                 consumer.end(ConsumerEnd.STOPPED);
-                // Who has not settled anything by now does so after the next start.
+                // Unsettled messages are redelivered after the next start.
                 consumer.end(ConsumerEnd.LOST);
             }
         }
         shared.store.close();
     }
 
-    /** The queue of that name, if there is one. */
     @Nullable LiveQueue find(String name) {
         checkOpen();
         return queues.get(name);
     }
 
-    /**
-     * Shows the messages that wait in a queue, one at a time.
-     *
-     * @param each returns whether it wants another one
-     */
+    /** Visits the waiting messages of a queue until {@code each} returns false. */
     public void visit(String queue, Predicate<? super WaitingMessage> each) {
         new QueueInspector(get(queue)).browse(Integer.MAX_VALUE, BrowsePosition.START, each);
     }
 
-    /** The queue of that name. */
+    /** Returns a queue, or throws if it does not exist. */
     LiveQueue get(String name) {
         LiveQueue queue = find(name);
         if (queue == null) {
@@ -199,7 +194,7 @@ public final class QueueEngine implements AutoCloseable {
         return queue;
     }
 
-    /** The queue of that name, which is made if that is allowed. */
+    /** Returns a queue, and creates it first if it is missing and the settings allow that. */
     LiveQueue getOrCreate(String name) {
         LiveQueue queue = find(name);
         if (queue == null && shared.settings.autoCreate()) {
@@ -231,7 +226,7 @@ public final class QueueEngine implements AutoCloseable {
                 throw MpregLimitException.of(
                         "this node has "
                                 + shared.settings.maxQueues()
-                                + " queues, which is the most (mpreg.queue.max-queues); delete one"
+                                + " queues, which is the limit (mpreg.queue.max-queues); delete one"
                                 + " or raise the limit",
                         shared.settings.maxQueues());
             }

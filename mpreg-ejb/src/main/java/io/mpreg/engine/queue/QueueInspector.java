@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Looks at what a queue holds, and empties it. */
+/** Reads the statistics and the waiting messages of a queue. */
 public final class QueueInspector {
 
-    /** How many messages are looked for under the lock at a time. */
+    /** The maximum number of messages selected in one step under the lock. */
     private static final int TOGETHER = 1_000;
 
     private final LiveQueue queue;
@@ -36,7 +36,7 @@ public final class QueueInspector {
                                 state.groups().isPaused()));
     }
 
-    /** The first messages that wait, those that are delayed last. */
+    /** Returns the first waiting messages, with delayed ones last. */
     List<WaitingMessage> browse(int limit) {
         List<WaitingMessage> shown = new ArrayList<>();
         browse(limit, BrowsePosition.START, shown::add);
@@ -44,11 +44,11 @@ public final class QueueInspector {
     }
 
     /**
-     * Shows messages that wait.
+     * Lists a page of waiting messages.
      *
-     * @param after where the page before ended
-     * @param sink takes the next one; false if it has no room for it
-     * @return where this page ended; empty if there is no more
+     * @param after the end of the previous page
+     * @param sink returns false if the message does not fit on the page
+     * @return the end of this page; empty after the last page
      */
     Optional<BrowsePosition> browse(
             int limit, BrowsePosition after, Predicate<? super WaitingMessage> sink) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Shows what a queue holds page by page, to those who cannot take all of it at once.
+ * Lists the messages of a queue in pages, for callers whose replies have a size limit.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -18,19 +18,18 @@ public final class QueuePages {
     private QueuePages() {}
 
     /**
-     * A part of a queue's messages.
+     * A request for one page.
      *
-     * @param limit how many at most
-     * @param after the cursor of the page before; empty for the first one
+     * @param limit the maximum number of messages
+     * @param after the previous page's cursor; empty for the first page
      */
     public record Page(String queue, int limit, Optional<String> after) {}
 
     /**
-     * Shows messages that wait.
+     * Lists waiting messages.
      *
-     * @param sink takes the next message; false if it has no room for it, which it has for the
-     *     first
-     * @return the cursor for the next page; empty if there is no more
+     * @param sink returns false if the message does not fit; it must accept the first one
+     * @return the next cursor; empty after the last page
      */
     public static Optional<String> waiting(
             QueueClient client, Page page, Predicate<WaitingMessage> sink) {
@@ -42,11 +41,11 @@ public final class QueuePages {
     }
 
     /**
-     * Shows dead letters.
+     * Lists dead letters.
      *
-     * @param ids of which messages; of all if there are none
-     * @param sink as for messages that wait
-     * @return the cursor for the next page; empty if there is no more
+     * @param ids the message ids to list; empty for all
+     * @param sink as for {@link #waiting}
+     * @return the next cursor; empty after the last page
      */
     public static Optional<String> dead(
             QueueClient client, Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {

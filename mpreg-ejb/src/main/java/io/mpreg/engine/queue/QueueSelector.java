@@ -12,13 +12,13 @@ import java.util.random.RandomGenerator;
 /**
  * Chooses among the queues that are bound to a topic.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class QueueSelector {
 
     private static final int MAX_TOPICS = 4_096;
 
-    /** How much busier a queue may be and still be preferred for having got the topic before. */
+    /** The queue that last got a topic stays preferred until it is busier by this factor. */
     private static final double AFFINITY = 1.1;
 
     private final RandomGenerator random;
@@ -37,9 +37,9 @@ final class QueueSelector {
     }
 
     /**
-     * Those that get the message.
+     * Returns the queues that get the message.
      *
-     * @param candidates at least one, the highest priority first
+     * @param candidates at least one, with the highest priority first
      */
     List<CandidateQueue> of(
             List<CandidateQueue> candidates, SendStrategy strategy, TopicName topic) {
@@ -76,7 +76,9 @@ final class QueueSelector {
         throw new IllegalStateException("weights changed while one was drawn");
     }
 
-    /* The queue that is likely to be through first: what it holds, by how fast it is worked off. */
+    /*
+     * Picks the queue that should drain first, by its load and its acknowledgement rate.
+     */
     private CandidateQueue leastBusy(List<CandidateQueue> candidates, TopicName topic) {
         synchronized (lasts) {
             Last last = lasts.computeIfAbsent(topic, t -> new Last());
@@ -97,7 +99,7 @@ final class QueueSelector {
         }
     }
 
-    /** What was chosen last for a topic. */
+    /** The last choice for a topic. */
     private static final class Last {
         private long turn;
         private String queue = "";

@@ -21,14 +21,13 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends dead letters again, some at a time and no faster than it may, until they are through or
- * there is no more room.
+ * Resends dead letters in batches at a limited rate, until all are sent or the target is full.
  *
- * <p><b>Threads.</b> Used by one thread at a time: the caller's, and then workers of the node.
+ * <p><b>Threads.</b> Used by one thread at a time: first the caller, then the node's workers.
  */
 final class Redrive implements Runnable {
 
-    /** In place of a rate. */
+    /** The rate of a redrive without a limit. */
     static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
     private static final int WINDOW = 64;
@@ -55,13 +54,12 @@ final class Redrive implements Runnable {
         this.began = shared.platform.clock().nanos();
     }
 
-    /** Begins, on the caller's thread; the outcome is how many were sent again. */
+    /** Starts on the caller's thread. The result is the number of resent messages. */
     CompletableFuture<Integer> begin() {
         run();
         return outcome;
     }
 
-    /** How long it may take, in milliseconds. */
     long timeoutMs() {
         return Deadlines.after(StoreWait.TIMEOUT_MS, (long) (all.size() / perSecond * 1_000));
     }
@@ -153,7 +151,7 @@ final class Redrive implements Runnable {
                                 terms.dedupeId(),
                                 terms.requiredAcks())
                         .canonical();
-        // A group's copy that comes back to its queue is for that group alone.
+        // A copy that returns to its own queue goes only to its own group.
         boolean home = target == queue && copy.group() >= 0;
         long groups = home ? 1L << copy.group() : target.receivers();
         StoredHead head = new StoredHead(target.number(), copy.id(), now, again, groups);
@@ -161,7 +159,7 @@ final class Redrive implements Runnable {
         return target.writer()
                 .resend(
                         new StoredMessage(head, content, Optional.of(replaced)),
-                        // Before the message can be acknowledged, or else it might come back.
+                        // Must precede any acknowledgement, or the dead letter could come back.
                         () -> queue.run(state -> state.discardDead(copy)));
     }
 

@@ -7,7 +7,7 @@ import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 
 /**
- * Ends consumers otherwise than by closing them, and looks after what they have got.
+ * Operations on consumers and deliveries that sessions need beyond the public API.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -16,10 +16,9 @@ public final class SessionConsumers {
     private SessionConsumers() {}
 
     /**
-     * Ends a consumer of this node whose client is gone, or whose place another one takes:
-     * everything that it has not settled returns at once, also if it was closed before. It may come
-     * back under its id: what was sent to it in particular waits for it for a time, where {@link
-     * Consumer#close()} gives that up.
+     * Ends a consumer whose client is gone or that is being replaced. Its unsettled deliveries
+     * return at once, even if it was already closed. Unlike after {@link Consumer#close()},
+     * messages addressed to the consumer wait a while for it to come back.
      */
     public static void lost(Consumer consumer) {
         if (consumer instanceof LocalConsumer known) {
@@ -30,8 +29,7 @@ public final class SessionConsumers {
     }
 
     /**
-     * Lets go of a long payload of a delivery of this node that waits to be settled; who asks for
-     * it gets it from the store.
+     * Drops the large payload of an unsettled delivery from the heap. It is read again on demand.
      */
     public static void unload(Delivery<?> delivery) {
         if (delivery instanceof LocalDelivery known) {
@@ -39,7 +37,7 @@ public final class SessionConsumers {
         }
     }
 
-    /** Whether a delivery of this node was settled, or its time is up. */
+    /** Returns whether a delivery of this node was settled or has timed out. */
     public static boolean isSettled(Delivery<?> delivery) {
         return delivery instanceof LocalDelivery known && known.isSettled();
     }

@@ -9,33 +9,33 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the store. */
+/** Blocks a caller until the store has confirmed an operation. */
 final class StoreWait {
 
     static final long TIMEOUT_MS = 60_000;
 
     private StoreWait() {}
 
-    /** What came out; an interrupt does not end the wait, since it would lose the outcome. */
+    /** Waits for the result. An interrupt does not end the wait, since the result would be lost. */
     static <T> T await(CompletableFuture<T> outcome) {
         return await(outcome, TIMEOUT_MS);
     }
 
-    /** The same of something that may take longer. */
-    static <T> T await(CompletableFuture<T> outcome, long longestMs) {
+    /** Waits with the given timeout. */
+    static <T> T await(CompletableFuture<T> outcome, long timeoutMs) {
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    return outcome.get(longestMs, TimeUnit.MILLISECONDS);
+                    return outcome.get(timeoutMs, TimeUnit.MILLISECONDS);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 } catch (TimeoutException e) {
                     throw MpregException.of(
                             ErrorCode.TIMED_OUT,
                             "the store did not answer within "
-                                    + longestMs
-                                    + " ms; whether the message was taken is unknown",
+                                    + timeoutMs
+                                    + " ms; the message may or may not be stored",
                             Map.of(),
                             e);
                 } catch (ExecutionException e) {
@@ -49,13 +49,15 @@ final class StoreWait {
         }
     }
 
-    /** The same failure with the caller's stack trace. */
+    /** Copies a failure, with the caller's stack trace. */
     static MpregException withCallerTrace(MpregException failure) {
         return MpregException.of(
                 failure.code(), String.valueOf(failure.getMessage()), failure.details(), failure);
     }
 
-    /* A copy, so that the trace shows where the caller waits. */
+    /*
+     * Returns a copy, so that the stack trace shows the waiting caller.
+     */
     static MpregException failure(Throwable cause) {
         Throwable root = Futures.unwrap(cause);
         if (root instanceof MpregException known) {

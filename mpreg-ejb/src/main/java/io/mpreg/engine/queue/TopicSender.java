@@ -35,7 +35,7 @@ import java.util.function.Function;
  * <p>If several queues get a copy and some refuse it, the send succeeds and names the others; if
  * all refuse, it fails as the first one did.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class TopicSender {
 
@@ -85,7 +85,7 @@ final class TopicSender {
         return copies(routed, queues, List.copyOf(patterns));
     }
 
-    /** The queues bound to a topic, the highest priority first. */
+    /** Returns the queues bound to a topic, with the highest priority first. */
     private List<CandidateQueue> candidates(TopicName topic) {
         Map<String, CandidateQueue> byQueue = new LinkedHashMap<>();
         for (Target target : shared.router.route(topic, MessageKind.QUEUE).targets()) {
@@ -227,7 +227,7 @@ final class TopicSender {
                 Map.of("kind", "binding", "topic", topic.value()));
     }
 
-    /** What is to be sent. */
+    /** One topic-routed send. */
     private record Routed(
             TopicName topic,
             SendStrategy strategy,

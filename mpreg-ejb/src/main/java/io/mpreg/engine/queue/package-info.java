@@ -1,6 +1,6 @@
 /**
- * Queues and the state of their deliveries, over a {@link io.mpreg.engine.queue.spi.QueueStore}
- * that remembers them. For the node and its sessions.
+ * The queue system of a node: its facade, topic-routed sending and administration. The node,
+ * sessions and durable calls use it. Start at {@link io.mpreg.engine.queue.QueueEngine}.
  */
 @NullMarked
 package io.mpreg.engine.queue;

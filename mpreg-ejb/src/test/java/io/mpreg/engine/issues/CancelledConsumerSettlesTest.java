@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The work in hand of a cancelled consumer did not count, and another consumer did it too. */
+/** A cancelled consumer could not settle its deliveries, so another consumer repeated the work. */
 class CancelledConsumerSettlesTest {
 
     private final QueueNode node = new QueueNode();

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A consumer whose queue was deleted heard nothing of it, and nothing else any more. */
+/** A consumer was not notified when its queue was deleted. */
 class ConsumerOfADeletedQueueTest {
 
     @Test

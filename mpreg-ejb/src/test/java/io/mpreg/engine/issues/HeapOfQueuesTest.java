@@ -17,7 +17,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What queues keep on the heap was no part of the node's memory budget. */
+/** The heap use of queues was missing from the node's memory budget. */
 class HeapOfQueuesTest {
 
     private static final String LONG = "m".repeat(100_000);

@@ -7,7 +7,7 @@ import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import org.junit.jupiter.api.Test;
 
-/** A prefetch of a thousand million was taken as it was. */
+/** A prefetch of a billion was accepted without a limit. */
 class HugePrefetchTest {
 
     @Test

@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A lifetime of 0 is no end in the configuration, and was an error everywhere else. */
+/** A time to live of 0 meant no expiry in the configuration but was an error elsewhere. */
 class NoLifetimeIsNoEndTest {
 
     private final QueueNode node = new QueueNode();

@@ -9,7 +9,7 @@ import io.mpreg.engine.issues.QueueNode.Inbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A queue with a single active consumer shared out what was sent to those who are there now. */
+/** A single-active queue spread FIRE_AND_FORGET messages over all its consumers. */
 class OneActiveConsumerGetsAllTest {
 
     private final QueueNode node = new QueueNode();

@@ -62,7 +62,7 @@ final class QueueNode implements AutoCloseable {
         start(new MemoryStore());
     }
 
-    /** Starts over what a store remembers. */
+    /** Starts an engine on a store. */
     void start(QueueStore store) {
         engine =
                 new QueueEngine(
@@ -129,7 +129,7 @@ final class QueueNode implements AutoCloseable {
         monitor.close();
     }
 
-    /** What a consumer got. */
+    /** The deliveries of one consumer. */
     static final class Inbox {
         final List<Delivery<Payload>> got = new ArrayList<>();
         Consumer consumer;

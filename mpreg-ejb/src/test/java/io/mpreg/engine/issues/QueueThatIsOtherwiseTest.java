@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Making a queue that exists with other settings was answered as if it had those. */
+/** Creating an existing queue with other settings did not report the differences. */
 class QueueThatIsOtherwiseTest {
 
     @Test

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The delay of a refusal counted only with the action DELAY, and was forgotten without a word. */
+/** The delay of a rejection was silently ignored unless its action was DELAY. */
 class RefusalWithADelayTest {
 
     private static final Duration THREE = Duration.ofSeconds(3);

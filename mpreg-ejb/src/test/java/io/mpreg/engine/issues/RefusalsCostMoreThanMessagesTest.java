@@ -39,8 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Under overload most of the processors went into exceptions for what a full queue refused, and
- * each asked to come again in a second, by when the queue was long empty.
+ * Under overload, exceptions for refused sends used most of the CPU. Each advised a retry after a
+ * second, when the queue had long been empty.
  */
 class RefusalsCostMoreThanMessagesTest {
 

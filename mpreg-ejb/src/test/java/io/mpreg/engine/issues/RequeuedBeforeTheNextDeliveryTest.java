@@ -32,12 +32,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The next delivery of a message stood in its timeline before the end of the one before. */
+/** A redelivery appeared in the timeline before the end of the previous delivery. */
 class RequeuedBeforeTheNextDeliveryTest {
 
     private static final NodeInfo NODE = new NodeInfo("n", "c", "test");
 
-    // Callbacks run at once: the next delivery is made before what ends the first one returns.
+    // Callbacks run inline, so the redelivery happens before the settling call returns.
     private final VirtualTime time = new VirtualTime();
     private final Platform platform = new Platform(time, time, Runnable::run, Thread::new);
     private final UlidSource ulids = new UlidSource(time, new Random(1));

@@ -30,9 +30,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Consumers with names come, are lost and are closed, while BROADCAST and QUORUM messages are sent
- * and the disk stops at any operation: a message reaches everyone who was there when it was sent,
- * nobody whose acknowledgement was confirmed, and is gone when all are done.
+ * Named consumers attach, get lost and close while BROADCAST and QUORUM messages are sent and the
+ * disk fails at random. A message must reach all its addressees, never follow a confirmed
+ * acknowledgement, and end when all are done.
  */
 class AddressingModelTest {
 
@@ -66,7 +66,7 @@ class AddressingModelTest {
         }
     }
 
-    /** What is known of a message and somebody who was there when it was sent. */
+    /** The model's state of a message for one addressee. */
     private enum Fate {
         EXPECTED,
         PERHAPS,
@@ -91,12 +91,12 @@ class AddressingModelTest {
             fates.computeIfPresent(name, (n, fate) -> fate == Fate.EXPECTED ? Fate.LEFT : fate);
         }
 
-        /** What is known after a restart of somebody whose acknowledgement was not confirmed. */
+        /** Resolves an unconfirmed acknowledgement after a restart. */
         Fate perhaps(String name, boolean came, boolean waits) {
             if (came) {
                 return expected.contains(name) ? Fate.EXPECTED : Fate.LEFT;
             }
-            // It may wait for another message of its key, or for somebody else.
+            // The message may wait for its ordering key or for another addressee.
             return expected.contains(name) && !waits ? Fate.ACKNOWLEDGED : Fate.PERHAPS;
         }
 
@@ -172,7 +172,7 @@ class AddressingModelTest {
                 case 9 -> world.time.advance(Duration.ofMillis(random.nextInt(400)));
                 default -> {
                     journal.work();
-                    // No send is under way now.
+                    // No send is in flight now.
                     QueueValidator.check(world.engine.get(QUEUE));
                 }
             }
@@ -252,12 +252,12 @@ class AddressingModelTest {
                     .ack()
                     .thenAccept(
                             done -> {
-                                assertThat(done).isTrue();
+                                world.expect(done, "the acknowledgement settled nothing");
                                 message.fates.put(got.name, Fate.ACKNOWLEDGED);
                             });
         }
 
-        /** Everyone comes back. */
+        /** Reattaches all consumers. */
         private void check() {
             delivered = new HashSet<>();
             List<String> names = new ArrayList<>(NAMES);
@@ -282,7 +282,7 @@ class AddressingModelTest {
                     (name, fate) -> {
                         boolean came = delivered.contains(name + id);
                         if (fate == Fate.EXPECTED && message.confirmed && !reached) {
-                            // Behind another message of its key it waits.
+                            // The message may wait for its ordering key.
                             assertThat(came || waits(id)).as("%s for %s", id, name).isTrue();
                         }
                         return switch (fate) {
@@ -305,7 +305,7 @@ class AddressingModelTest {
             QueueValidator.check(world.engine.get(QUEUE));
         }
 
-        /** All acknowledge all that they get; then nothing may be left. */
+        /** Acknowledges every delivery; the queue must then be empty. */
         private void drain() {
             log.add("drain");
             while (!open.isEmpty()) {

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** For whom a BROADCAST or QUORUM waits, and until when. */
+/** The addressees of a BROADCAST or QUORUM, and the time for which it waits for them. */
 class AddressingTest {
 
     private static final QueueMessage ALL = QueueMessage.of("all").guarantee(Guarantee.BROADCAST);
@@ -82,7 +82,7 @@ class AddressingTest {
     }
 
     @Test
-    void aBroadcastWaitsOverARestartForThoseItWasSentTo() {
+    void aBroadcastWaitsForItsAddresseesAcrossARestart() {
         join("ann");
         join("bob");
         Member cid = join("cid");
@@ -123,7 +123,7 @@ class AddressingTest {
     }
 
     @Test
-    void whoClosedIsNotWaitedForAfterARestart() {
+    void aClosedConsumerIsNotAwaitedAfterARestart() {
         Member ann = join("ann");
         join("bob");
         send(ALL);
@@ -153,7 +153,7 @@ class AddressingTest {
     }
 
     @Test
-    void whoDoesNotComeBackIsGivenUpWhenAGroupWouldBe() {
+    void anAbsentAddresseeTimesOutLikeAGroup() {
         join("ann");
         join("bob");
         send(ALL);
@@ -212,7 +212,7 @@ class AddressingTest {
     }
 
     @Test
-    void whoComesBackBeforeItsFormerSelfIsMissedTakesOver() {
+    void anEarlyReconnectTakesOverTheCopies() {
         Member ann = join("ann");
         send(ALL);
         Inbox again = new Inbox();
@@ -226,7 +226,7 @@ class AddressingTest {
     }
 
     @Test
-    void failedAttemptsGoWithWhoHadThem() {
+    void failedAttemptsFollowTheAddressee() {
         world.client.create(QueueSpec.builder("r").maxRetries(1).backoff(Duration.ZERO).build());
         Inbox first = new Inbox();
         Consumer bob = first.on(world.client, ConsumerSpec.of("r").id("bob"));
@@ -245,14 +245,14 @@ class AddressingTest {
     }
 
     @Test
-    void aQuorumIsDoneWithoutThoseWhoAreAway() {
-        Member ann = join("ann");
+    void aQuorumEndsWithoutAbsentAddressees() {
+        join("ann");
         Member bob = join("bob");
         join("cid");
         send(ALL.guarantee(Guarantee.QUORUM).requiredAcks(2));
         bob.lose();
         losePower();
-        ann = join("ann");
+        Member ann = join("ann");
         ann.ack();
         assertThat(held()).isEqualTo(1);
         bob = join("bob");
@@ -262,7 +262,7 @@ class AddressingTest {
     }
 
     @Test
-    void whatWaitsForSomebodyAwayIsSeenAndCanBePurged() {
+    void copiesForAbsentAddresseesCanBeBrowsedAndPurged() {
         Member ann = join("ann");
         send(ALL);
         ann.lose();

@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Remembers messages on the heap and forgets everything with the process; so it reaches {@link
- * Durability#MEMORY} and says so.
- */
+/** A store on the heap, which reports {@link Durability#MEMORY} for every write. */
 public final class MemoryStore implements QueueStore {
 
     private final AtomicLong refs = new AtomicLong();
@@ -78,7 +75,6 @@ public final class MemoryStore implements QueueStore {
         contents.clear();
     }
 
-    /** How many messages are remembered. */
     int size() {
         return contents.size();
     }

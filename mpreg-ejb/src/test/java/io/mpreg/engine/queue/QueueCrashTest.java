@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stops the disk at any operation and loses what was not forced, again and again: every message
- * whose sending was confirmed is there, and none whose acknowledgement was confirmed.
+ * Repeatedly stops the disk at a random operation and drops unforced writes. Every confirmed send
+ * must survive, unless it was acknowledged; no confirmed acknowledgement may be lost.
  */
 class QueueCrashTest {
 
@@ -65,7 +65,7 @@ class QueueCrashTest {
         }
     }
 
-    /** What is known about a message for one group. */
+    /** The model's state of a message for one group. */
     private enum Fate {
         UNKNOWN,
         THERE,
@@ -191,7 +191,7 @@ class QueueCrashTest {
                         .ack()
                         .thenAccept(
                                 done -> {
-                                    assertThat(done).isTrue();
+                                    world.expect(done, "the acknowledgement settled nothing");
                                     fate.put(got.group, Fate.GONE);
                                 });
             } else {
@@ -211,7 +211,7 @@ class QueueCrashTest {
                     });
         }
 
-        /** What is there has to be delivered again, or to be a dead letter; nothing else may. */
+        /** Exactly the surviving messages must be redelivered or be dead letters. */
         private void check(int life) {
             delivered = new HashSet<>();
             consume();
@@ -237,12 +237,12 @@ class QueueCrashTest {
                                             assertThat(came).as("%s for %s", id, group).isFalse();
                                         }
                                         if (fate == Fate.UNKNOWN || fate == Fate.MAYBE) {
-                                            // What came once is confirmed by that.
+                                            // A delivery proves that the message was stored.
                                             byGroup.replace(
                                                     group, came ? Fate.THERE : Fate.UNKNOWN);
                                         }
                                     }));
-            // Of an ordering key only one is in flight; the others have to wait.
+            // Only one message per ordering key is in flight.
             blocked.removeIf(
                     key ->
                             world.client.browse(QUEUE, 1000).stream()

@@ -460,7 +460,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void exactlyOnceGoesAlsoForWhatIsSentAgainFromTheDeadLetters() {
+    void exactlyOnceAlsoHoldsForRedrivenMessages() {
         QueueMessage message =
                 QueueMessage.of("a")
                         .guarantee(Guarantee.EXACTLY_ONCE)
@@ -478,7 +478,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void fireAndForgetIsForThoseWhoAreThereNow() {
+    void fireAndForgetReachesOnlyAttachedConsumers() {
         create(QueueSpec.builder("q"));
         QueueMessage message = QueueMessage.of("gone").guarantee(Guarantee.FIRE_AND_FORGET);
         world.client.send("q", message);
@@ -646,7 +646,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void deadLettersAreFoundAndSentAgainByWhatTheyAre() {
+    void deadLettersAreFoundAndRedrivenByFilter() {
         create(QueueSpec.builder("q").maxRetries(0));
         world.client.send("q", QueueMessage.of("a").topic("o.eu").header("kind", "x"));
         world.client.send("q", QueueMessage.of("b").topic("o.us").header("kind", "x"));
@@ -718,7 +718,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void whatIsNotThereIsSaid() {
+    void aMissingQueueIsReported() {
         QueueFixture strict = new QueueFixture(QueueEngineSettings.defaults().autoCreate(false));
         assertThatThrownBy(() -> strict.client.send("nowhere", "m"))
                 .hasMessageContaining("does not exist")
@@ -789,7 +789,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void aQueueDelaysWhatSaysNothingItself() {
+    void aQueueDelaysMessagesWithoutTheirOwnDelay() {
         create(QueueSpec.builder("q").type(QueueType.DELAY).delay(Duration.ofSeconds(5)));
         Inbox inbox = consume("q");
         send("q", "late");
@@ -973,7 +973,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void whatIsAcknowledgedTogetherIsSettledEachForItself() {
+    void aBatchAcknowledgementSettlesEachDelivery() {
         create(QueueSpec.builder("a"));
         create(QueueSpec.builder("b"));
         send("a", "1", "2", "3");
@@ -1001,7 +1001,7 @@ class QueueEngineTest {
     }
 
     @Test
-    void whatIsOnlyForThoseWhoAreThereIsKnownWhenItComesTwice() {
+    void fireAndForgetIsDeduplicated() {
         create(QueueSpec.builder("q").dedupe(Dedupe.ID).dedupeWindow(Duration.ofMinutes(1)));
         Inbox inbox = consume("q");
         QueueMessage message =

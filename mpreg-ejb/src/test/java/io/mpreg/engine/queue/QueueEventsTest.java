@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What queues tell the control plane and the monitor. */
+/** The events that queues report to the control topics and the monitor. */
 class QueueEventsTest {
 
     private final QueueFixture world = new QueueFixture();

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executor;
 
-/** One node's queues on virtual time, whose tasks run when and in the order the seed says. */
+/** One node's queues on virtual time. The seed decides the order of their tasks. */
 final class QueueFixture {
 
     static final NodeInfo NODE = new NodeInfo("n1", "c1", "test");
@@ -64,7 +64,7 @@ final class QueueFixture {
         this(settings, 1, new MemoryStore());
     }
 
-    /** Starts an engine over what a store remembers. */
+    /** Starts an engine on a store. */
     void start(QueueStore store) {
         this.store = store;
         engine =
@@ -93,6 +93,19 @@ final class QueueFixture {
         };
     }
 
+    /** Fails the test from a callback whose exceptions a future would swallow. */
+    void expect(boolean condition, String description) {
+        if (!condition) {
+            listenerFailures.add(new AssertionError(description));
+        }
+    }
+
+    private void rethrowFailures() {
+        if (!listenerFailures.isEmpty()) {
+            throw new AssertionError("a callback failed", listenerFailures.get(0));
+        }
+    }
+
     MemoryStore store() {
         return (MemoryStore) store;
     }
@@ -107,19 +120,18 @@ final class QueueFixture {
             return false;
         }
         tasks.remove(random.nextInt(tasks.size())).run();
-        if (!listenerFailures.isEmpty()) {
-            throw new AssertionError("a listener failed", listenerFailures.get(0));
-        }
+        rethrowFailures();
         return true;
     }
 
     void runAll() {
-        while (step()) {
-            continue;
+        rethrowFailures();
+        while (!tasks.isEmpty()) {
+            step();
         }
     }
 
-    /** Runs all tasks, and checks every queue, which must have no sends under way. */
+    /** Runs all tasks and validates every queue. No send may be in flight. */
     void settle() {
         runAll();
         engine.names().stream().map(engine::get).forEach(QueueValidator::check);
@@ -134,7 +146,7 @@ final class QueueFixture {
         pass(Duration.ofMillis(millis));
     }
 
-    /** Notes what a listener gets, and leaves settling to the test. */
+    /** Records deliveries and leaves settling to the test. */
     static final class Inbox implements DeliveryListener<String> {
         final List<Delivery<String>> all = new ArrayList<>();
         boolean acks;
@@ -178,7 +190,7 @@ final class QueueFixture {
         }
 
         @Override
-        @SuppressWarnings("unchecked")
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // ValueCodec's signature
         public <T> T decode(Payload payload, Type type) {
             if (type == Integer.class) {
                 return (T) Integer.valueOf(payload.text());

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Does anything to a queue, in any order, and checks after each step that the queue agrees with
- * itself and with a model that knows only what was sent, delivered and settled.
+ * Runs random operations. After each one, the queue must be consistent and agree with a model of
+ * the sends, deliveries and settlements.
  */
 class QueueModelTest {
 
@@ -55,7 +55,7 @@ class QueueModelTest {
         final List<String> log = new ArrayList<>();
         final List<Member> members = new ArrayList<>();
 
-        /** Those that were closed, with what they have not settled. */
+        /** The closed consumers, with their unsettled deliveries. */
         final List<Member> gone = new ArrayList<>();
 
         final Set<String> groups = new HashSet<>();
@@ -101,9 +101,7 @@ class QueueModelTest {
                 case 8 -> pass();
                 case 9 -> {
                     log.add("settle");
-                    while (world.step()) {
-                        continue;
-                    }
+                    world.runAll();
                 }
                 case 10 -> world.step();
                 case 11 -> pauseOrPurge();
@@ -137,7 +135,7 @@ class QueueModelTest {
             try {
                 Ulid id = world.client.send(QUEUE, message).messageId();
                 assertThat(held).isLessThan(30);
-                sent.put(id, new Sent(message));
+                sent.put(id, new Sent());
             } catch (MpregLimitException e) {
                 assertThat(held).isEqualTo(30);
             }
@@ -233,7 +231,7 @@ class QueueModelTest {
             QueueValidator.check(world.engine.get(QUEUE));
         }
 
-        /** Takes and acknowledges all there is; then nothing may be left. */
+        /** Acknowledges every message; the queue must then be empty. */
         private void drain() {
             log.add("drain");
             world.client.resume(QUEUE);
@@ -243,9 +241,7 @@ class QueueModelTest {
             members.add(new Member("", 100));
             members.add(new Member("", 100));
             for (int round = 0; round < 60; round++) {
-                while (world.step()) {
-                    continue;
-                }
+                world.runAll();
                 for (Member member : Stream.concat(members.stream(), gone.stream()).toList()) {
                     List.copyOf(member.open).forEach(d -> settle(d, true));
                 }
@@ -264,11 +260,9 @@ class QueueModelTest {
 
         private final class Member {
             final List<Delivery<String>> open = new ArrayList<>();
-            final int prefetch;
             final Consumer consumer;
 
             Member(String group, int prefetch) {
-                this.prefetch = prefetch;
                 ConsumerSpec spec = ConsumerSpec.of(QUEUE).prefetch(prefetch);
                 consumer =
                         world.client.<String>consume(
@@ -288,11 +282,6 @@ class QueueModelTest {
     }
 
     private static final class Sent {
-        final QueueMessage message;
         int acks;
-
-        Sent(QueueMessage message) {
-            this.message = message;
-        }
     }
 }

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QueueStressTest {
 
     private static final int MESSAGES = 20_000;
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final ThreadTimers timers = new ThreadTimers(Thread::new);
     private final ExecutorService workers = Executors.newCachedThreadPool();
@@ -112,7 +112,7 @@ class QueueStressTest {
             int number = consumer;
             threads.add(run(failure, () -> consume(number, acknowledged, left)));
         }
-        assertThat(left.await(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(left.await(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .as("%s left, %s, %s", left, client.info("q"), failure)
                 .isTrue();
         for (Thread thread : threads) {
@@ -154,7 +154,10 @@ class QueueStressTest {
         assertThat(refused.get()).isNull();
     }
 
-    /** Consumes with one consumer after another, acknowledges most, refuses and forgets some. */
+    /**
+     * Runs one consumer after another. Each acknowledges most deliveries, and rejects or ignores
+     * some.
+     */
     private void consume(int number, Map<Ulid, AtomicInteger> acknowledged, CountDownLatch left)
             throws Exception {
         Random random = new Random(number);
@@ -168,7 +171,7 @@ class QueueStressTest {
                                 enough.countDown();
                                 take(delivery, acknowledged, left);
                             });
-            // It has not got enough when too much of its prefetch is forgotten.
+            // Ignored deliveries may use up the prefetch, so the wait is bounded.
             enough.await(50, TimeUnit.MILLISECONDS);
             SessionConsumers.lost(consumer);
         }
@@ -194,7 +197,7 @@ class QueueStressTest {
                                 }
                             });
         } else {
-            // Forgotten until its consumer goes, but for the odd one that is refused late.
+            // Ignored until the consumer ends, apart from an occasional late rejection.
             delivery.extend(Duration.ofMinutes(1));
         }
     }
@@ -256,7 +259,7 @@ class QueueStressTest {
         for (int i = 0; i < 20; i++) {
             narrow.send("in", "m" + i);
         }
-        assertThat(done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(client.info("out").orElseThrow().stats().depth()).isEqualTo(20);
         only.shutdownNow();
     }
@@ -326,7 +329,7 @@ class QueueStressTest {
                     delivery.ack();
                     rest.countDown();
                 });
-        assertThat(rest.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(rest.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(done.keySet()).containsAll(confirmed.keySet());
         assertThat(done.values()).allMatch(times -> times == 1);
     }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What is read from the journal before it is delivered, whatever happens between. */
+/** Read-ahead from the journal, with arbitrary events between the read and the delivery. */
 class ReadAheadTest {
 
     private static final int SEEDS = Integer.getInteger("mpreg.queue.seeds", 150);
@@ -71,7 +71,7 @@ class ReadAheadTest {
         assertThat(run.ahead().taken()).isEqualTo(run.ahead().limit());
     }
 
-    /** Two queues that share a journal, and keep nothing at hand. */
+    /** Two queues that share a journal and cache no content. */
     private static final class Run {
         final Random random;
         final QueueFixture world;
@@ -180,7 +180,9 @@ class ReadAheadTest {
             act();
         }
 
-        /* What may come between the reading of a batch and the delivery of all of it. */
+        /*
+         * Performs a random action in the middle of a batch.
+         */
         private void act() {
             switch (random.nextInt(12)) {
                 case 0, 1, 2, 3 -> settle();
@@ -201,7 +203,7 @@ class ReadAheadTest {
                 case 1 -> one.nack(Refusal.requeue("no"));
                 default -> {
                     CompletableFuture<Boolean> outcome = one.ack().toCompletableFuture();
-                    // What was settled before, by time, comes again.
+                    // A delivery that has timed out is repeated.
                     if (!outcome.isDone() || outcome.join()) {
                         got.add(one.messageId());
                     }

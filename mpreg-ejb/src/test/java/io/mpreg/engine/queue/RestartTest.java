@@ -27,7 +27,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a node knows of its queues after it was stopped, killed or lost power. */
+/** The recovery of queues after a stop, a kill or a power loss. */
 class RestartTest {
 
     private final QueueFixture world = new QueueFixture(QueueEngineSettings.defaults());
@@ -115,7 +115,7 @@ class RestartTest {
     }
 
     @Test
-    void whatWasAcknowledgedStaysAwayAndTheRestComesAgainInOrder() {
+    void onlyUnacknowledgedMessagesReturnInOrder() {
         for (int i = 0; i < 200; i++) {
             world.client.send("q", "m" + i);
         }
@@ -202,7 +202,7 @@ class RestartTest {
     }
 
     @Test
-    void duplicatesOfWhatIsStillThereAreKnown() {
+    void duplicatesOfWaitingMessagesAreDetected() {
         world.client.create(QueueSpec.builder("id").dedupe(Dedupe.ID).build());
         world.client.create(QueueSpec.builder("print").dedupe(Dedupe.FINGERPRINT).build());
         world.client.send("id", QueueMessage.of("a").dedupeId("k"));
@@ -226,7 +226,7 @@ class RestartTest {
     }
 
     @Test
-    void whatWasAcknowledgedExactlyOnceIsKnownForTheWindow() {
+    void exactlyOnceKeysSurviveForTheWindow() {
         QueueMessage once = exactlyOnce();
         world.client.send("q", once);
         consume(ConsumerSpec.of("q")).last().ack();
@@ -254,7 +254,7 @@ class RestartTest {
     }
 
     @Test
-    void duplicatesOfWhatIsDoneAreKnownForTheWindow() {
+    void duplicatesOfFinishedMessagesAreDetectedForTheWindow() {
         world.client.create(QueueSpec.builder("id").dedupe(Dedupe.ID).build());
         world.client.create(QueueSpec.builder("print").dedupe(Dedupe.FINGERPRINT).build());
         SendReceipt first = world.client.send("id", QueueMessage.of("a").dedupeId("k"));
@@ -280,7 +280,7 @@ class RestartTest {
     }
 
     @Test
-    void whatIsKnownOfTheDoneTakesFewRecordsAndGoesWithTheWindow() {
+    void marksTakeFewRecordsAndExpireWithTheWindow() {
         Inbox inbox = new Inbox();
         world.client.create(QueueSpec.named("q"));
         inbox.on(world.client, ConsumerSpec.of("q").prefetch(1000));
@@ -386,7 +386,7 @@ class RestartTest {
     }
 
     @Test
-    void whatIsInMemoryOnlyIsGone() {
+    void memoryQueuesLoseTheirMessages() {
         world.client.create(QueueSpec.builder("q").durability(Durability.MEMORY).build());
         assertThat(world.client.send("q", "m").durability()).isEqualTo(Durability.MEMORY);
         restart();

@@ -94,7 +94,7 @@ class TopicSenderTest {
     }
 
     @Test
-    void loadBalancedAvoidsWhatIsFull() {
+    void loadBalancedAvoidsFullQueues() {
         bind("busy", 0, 1, "a.*");
         bind("free", 0, 1, "a.*");
         for (int i = 0; i < 20; i++) {

@@ -3,9 +3,9 @@ package io.mpreg.engine.queue.capacity;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts what is taken of something limited.
+ * Counts the use of a limited resource.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class BoundedCounter {
 
@@ -16,7 +16,7 @@ public final class BoundedCounter {
         this.limit = limit;
     }
 
-    /** Takes that much if it is there. */
+    /** Takes an amount if it fits within the limit. */
     public boolean take(long amount) {
         while (true) {
             long before = taken.get();
@@ -29,12 +29,11 @@ public final class BoundedCounter {
         }
     }
 
-    /** Whether not even one could be taken at this moment. */
     public boolean isFull() {
         return taken.get() >= limit;
     }
 
-    /** Takes that much whether it is there or not. */
+    /** Takes an amount even beyond the limit. */
     public void force(long amount) {
         taken.addAndGet(amount);
     }

@@ -3,10 +3,10 @@ package io.mpreg.engine.queue.capacity;
 import io.mpreg.engine.memory.MemoryAccount;
 
 /**
- * Books something that a queue keeps on the heap, and that others count, on the node's memory
- * budget: many at a time, since all systems share that. The first lot is not booked.
+ * Reserves heap on the node's memory budget for items that the caller counts. It reserves whole
+ * lots, because all systems contend for the budget. The first lot is free.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class LotReservation {
 
@@ -15,22 +15,19 @@ final class LotReservation {
     private final long bytes;
     private volatile long lots = 1;
 
-    /**
-     * @param lot how many are booked at a time
-     * @param bytes how many bytes such a lot takes
-     */
+    /** Creates a reservation whose lots hold {@code lot} items in {@code bytes} bytes. */
     LotReservation(MemoryAccount account, long lot, long bytes) {
         this.account = account;
         this.lot = lot;
         this.bytes = bytes;
     }
 
-    /** Whether there is memory for so many. */
+    /** Reserves memory for a total of {@code count} items; returns false if the budget refuses. */
     boolean tryCover(long count) {
         return count <= lots * lot || grow(count, false);
     }
 
-    /** There are so many, whether or not there is memory for them. */
+    /** Adjusts the reservation to {@code count} items, even beyond the budget. */
     void adjustTo(long count) {
         if (count > lots * lot) {
             grow(count, true);

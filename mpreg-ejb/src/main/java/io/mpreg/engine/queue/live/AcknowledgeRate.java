@@ -3,9 +3,9 @@ package io.mpreg.engine.queue.live;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How fast the consumers of a queue work, smoothed over a few seconds.
+ * The acknowledgement rate of a queue, smoothed over a few seconds.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class AcknowledgeRate {
 
@@ -27,7 +27,6 @@ public final class AcknowledgeRate {
         count.increment();
     }
 
-    /** Acknowledgements per second. */
     public synchronized double perSecond() {
         long now = shared.platform.clock().nanos();
         long passed = now - then;

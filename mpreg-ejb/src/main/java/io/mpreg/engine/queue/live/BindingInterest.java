@@ -6,7 +6,7 @@ import io.mpreg.engine.route.InterestKind;
 import java.util.List;
 import java.util.Optional;
 
-/** A pattern by which a queue takes part in topic-routed sending, as the router knows it. */
+/** One pattern of a queue's binding, as registered in the router. */
 public record BindingInterest(
         String queue, String pattern, int priority, int weight, boolean enabled)
         implements Interest {

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows outcomes to an application on its own threads, many at a time: what it does with them must
- * not hold up the store.
+ * Completes an application's futures in batches on its own executor, so that its callbacks cannot
+ * block the store.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Completions {
 
@@ -31,7 +31,7 @@ public final class Completions {
                         new SerialExecutor.Handler<>() {});
     }
 
-    /** The same outcome, for applications. */
+    /** Returns a stage with the same result that is safe to give to the application. */
     public <T> CompletionStage<T> forApplication(CompletableFuture<T> outcome) {
         if (outcome.isDone()) {
             return outcome;
@@ -52,8 +52,8 @@ public final class Completions {
     }
 
     /**
-     * An outcome as an application sees it. Who waits for it waits for the store itself: it needs
-     * no thread of the application, so that a listener may wait on the only one.
+     * A future whose blocking methods wait directly for the store. They need no application thread,
+     * so a listener may block on the only one.
      */
     private static final class ApplicationFuture<T> extends CompletableFuture<T> {
         private final CompletableFuture<T> outcome;

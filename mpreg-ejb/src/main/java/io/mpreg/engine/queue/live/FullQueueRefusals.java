@@ -8,25 +8,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a full queue refuses messages, and when it asks to come again: when its consumers have made
- * room for a good part of it, by the pace of the last seconds. The refusal is made anew now and
- * then, not for each message, since many are refused where it matters: all of that time share one
- * outcome.
+ * Creates the refusals of a full queue. The retry advice is the time that its consumers need to
+ * free a quarter of it at their recent rate. Refusals are frequent under overload, so senders share
+ * one instance for a short time.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class FullQueueRefusals {
 
-    /** The share of its capacity that is to be free before the refused come again. */
+    /** The share of the queue that should be free before senders retry. */
     private static final double PART = 0.25;
 
     private static final long MIN_RETRY_MS = 5;
     private static final long MAX_RETRY_MS = 1_000;
 
-    /** How long a refusal is as good as a new one. */
+    /** The time for which a refusal is reused. */
     private static final long FRESH_MS = 100;
 
-    /** With refusals as close as this the time is not looked at for each. */
+    /** Refusals that come this close together do not each read the clock. */
     private static final long DENSE_MS = 1;
 
     private static final int UNTIMED = 32;
@@ -37,7 +36,9 @@ final class FullQueueRefusals {
     private volatile @Nullable CachedRefusal bytes;
     private volatile long looked;
 
-    /* How many may still do without the time. Not exact among threads, which does not matter. */
+    /*
+     * The refusals left until the next clock read. Races on this field are harmless.
+     */
     private int untimed;
 
     FullQueueRefusals(LiveQueue queue, QueueCapacity capacity) {
@@ -45,7 +46,7 @@ final class FullQueueRefusals {
         this.capacity = capacity;
     }
 
-    /** It holds as many messages as it may: what the sender gets. */
+    /** Returns the refusal for the message limit. */
     RefusedStage<SendReceipt> ofMessages() {
         CachedRefusal said = messages;
         int left = untimed;
@@ -63,12 +64,12 @@ final class FullQueueRefusals {
         return said.outcome;
     }
 
-    /** Messages were taken: what is said of it may be different now. */
+    /** Makes the next refusal read the clock, because the queue has accepted messages. */
     void changed() {
         untimed = 0;
     }
 
-    /** It holds as many bytes as it may. */
+    /** Returns the refusal for the byte limit. */
     RefusedStage<SendReceipt> ofBytes() {
         long now = queue.shared().now();
         CachedRefusal said = bytes;
@@ -91,11 +92,7 @@ final class FullQueueRefusals {
         return (long) Math.max(MIN_RETRY_MS, Math.min(MAX_RETRY_MS, seconds * 1_000));
     }
 
-    /**
-     * What was said of it at some time.
-     *
-     * @param at when, by the time in queues
-     */
+    /** A refusal and the monotonic time of its creation. */
     private record CachedRefusal(RefusedStage<SendReceipt> outcome, long at) {
 
         CachedRefusal(MpregLimitException refusal, long at) {

@@ -30,16 +30,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One queue at work: takes messages, hands them to consumers, and settles them.
+ * Runs one queue's {@link QueueState} on this node: supplies the lock and the time, and carries out
+ * the effects.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. One lock guards the {@link QueueState};
- * it is held for a few instructions at a time, and never while the store or foreign code runs.
+ * <p><b>Threads.</b> Thread-safe. One lock guards the state. It is held briefly, and never while
+ * the store or application code runs.
  */
 public final class LiveQueue {
 
     private static final Logger LOG = System.getLogger(LiveQueue.class.getName());
 
-    /** About how many bytes a queue takes without messages. */
+    /** The approximate heap size of an empty queue. */
     public static final long BYTES = 6 << 10;
 
     private static final Duration RETRY = Duration.ofMillis(250);
@@ -62,7 +63,7 @@ public final class LiveQueue {
     private final Settlements settlements;
     private volatile boolean closed;
 
-    /** Whether the store had no space for the queue as it is now. */
+    /** True if the store had no space for the current definition. */
     private volatile boolean unsaved;
 
     LiveQueue(QueueContext shared, StoredQueue stored) {
@@ -127,7 +128,7 @@ public final class LiveQueue {
         return writer;
     }
 
-    /** By what messages are known; its keys may be asked for without the lock. */
+    /** Returns the deduplication index. Only the computation of keys is safe without the lock. */
     Deduplication deduplication() {
         return state.deduplication();
     }
@@ -226,9 +227,9 @@ public final class LiveQueue {
     }
 
     /**
-     * Stores the queue as it is now. Without space for it that is done later, before the next
-     * message is taken: consumers come, and what is paused goes on, on a full disk too, for that is
-     * what frees it.
+     * Stores the queue's definition. On a full disk the change takes effect anyway and is stored
+     * before the next message is accepted, because attaching consumers and resuming the queue is
+     * the way to free space.
      */
     public void save() {
         try {
@@ -240,7 +241,7 @@ public final class LiveQueue {
             if (!unsaved) {
                 LOG.log(
                         Logger.Level.WARNING,
-                        "a change of queue ''{0}'' is stored when there is space: {1}",
+                        "a change of queue ''{0}'' will be stored when there is space: {1}",
                         name,
                         e.getMessage());
             }
@@ -281,7 +282,7 @@ public final class LiveQueue {
         }
     }
 
-    /** Who gets a message that is sent now, one bit each. */
+    /** Returns the groups that get a message sent now, one bit each. */
     public long receivers() {
         return state.groups().mask();
     }
@@ -298,7 +299,7 @@ public final class LiveQueue {
             DeliveryListener<Object> listener) {
         checkOpen();
         String groupName = spec.group().orElse("");
-        // The group is stored before it gets anything.
+        // Store the group before it gets a delivery.
         run(s -> s.groups().join(groupName));
         return call(
                 s -> {
@@ -346,7 +347,7 @@ public final class LiveQueue {
         return call(s -> s.groups().consumers()).stream().map(LocalConsumer.class::cast).toList();
     }
 
-    /** How many messages wait or are in flight. */
+    /** Returns the number of messages that wait or are in flight. */
     public long load() {
         return capacity.messages().taken();
     }
@@ -366,7 +367,7 @@ public final class LiveQueue {
         } catch (MpregException e) {
             LOG.log(
                     Logger.Level.DEBUG,
-                    "nothing is told of a message that is unreadable",
+                    "no event is reported for an unreadable message",
                     LogText.of(e));
             return;
         }
@@ -392,7 +393,7 @@ public final class LiveQueue {
         }
     }
 
-    /** Sees to it that the queue can take messages. */
+    /** Checks that the queue is open, and stores its definition if that is overdue. */
     void admit() {
         checkOpen();
         if (unsaved) {

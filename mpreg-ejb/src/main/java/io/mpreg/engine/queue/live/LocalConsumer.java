@@ -31,10 +31,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer of a queue of this node: it takes deliveries from the queue when its executor has a
- * thread for it, a batch at a time, and brings them to the listener one by one.
+ * A consumer on this node. It takes batches of deliveries on its executor and passes them to the
+ * listener one by one.
  *
- * <p>Nothing is taken before there is a thread, so an executor that refuses loses nothing.
+ * <p>The consumer takes nothing until it has a thread, so a refused task loses no message.
  */
 public final class LocalConsumer extends ConsumerState implements Consumer, CooperativeTask {
 
@@ -54,7 +54,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private final DeliveryListener<Object> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    // Of the one task that delivers.
+    // Used only by the delivering task.
     private final LocalDelivery[] batch = new LocalDelivery[BATCH];
     private final ReadAhead ahead;
     private int handed;
@@ -87,12 +87,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         this.details = Map.of("queue", live.name(), "consumer", id);
     }
 
-    /**
-     * For whom a consumer works.
-     *
-     * @param context on whose behalf
-     * @param completions shows outcomes to it
-     */
+    /** The client that owns a consumer. */
     public record Client(ClientContext context, Completions completions) {}
 
     @Override
@@ -123,14 +118,14 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         return ended;
     }
 
-    /** Ends it, and waits a bounded time for its listener. */
+    /** Ends the consumer and waits a bounded time for its listener. */
     public void end(ConsumerEnd how) {
         live.run(s -> s.detach(this, how));
         awaitListener();
         ended.complete(null);
     }
 
-    /** Ends it because its queue was deleted. */
+    /** Ends the consumer because its queue was deleted. */
     public void deleted() {
         live.run(s -> s.detach(this, ConsumerEnd.DELETED));
         awaitListener();
@@ -143,7 +138,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         try {
             context.callbacks().execute(fail);
         } catch (RuntimeException e) {
-            // Its application takes no more tasks.
+            // The application accepts no more tasks.
             fail.run();
         }
     }
@@ -178,7 +173,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             context.callbacks().execute(turn);
             return true;
         } catch (RuntimeException e) {
-            // Servers refuse in different ways.
+            // Servers refuse tasks with different exceptions.
             live.refused(this);
             return false;
         }
@@ -219,7 +214,9 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         }
     }
 
-    /* Those behind the first of a batch wait for the listener, not for the queue. */
+    /*
+     * Only the first delivery of a batch measures latency; the others wait for the listener.
+     */
     private void deliver(LocalDelivery delivery, boolean first) {
         MessageContent content;
         try {
@@ -234,7 +231,8 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         }
         delivery.handed(live.shared().platform.clock().nanos());
         if (isGone()) {
-            // Whoever ended it may have taken the delivery for one that the listener has.
+            // The thread that ended the consumer may have assumed that the listener has this
+            // delivery.
             live.run(s -> s.giveBack(delivery));
             return;
         }
@@ -245,7 +243,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                                 availableSince())
                         : -1;
         live.shared().events.delivered(live.topics(), delivery, content, waited);
-        // Tells the router now and then how long messages take.
+        // Sample the latency for the router.
         if ((handed++ & SAMPLED) == 0 && waited >= 0) {
             live.shared().router.measured(TrafficClass.QUEUE, waited);
         }
@@ -271,7 +269,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             }
             LOG.log(
                     Logger.Level.DEBUG,
-                    "consumer '" + LogText.of(id) + "' refuses a message",
+                    "consumer '" + LogText.of(id) + "' rejected a message",
                     LogText.of(e));
             live.settlements().reject(delivery, Refusal.requeue(reason(e)));
         } finally {
@@ -297,7 +295,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                 if (left <= 0) {
                     LOG.log(
                             Logger.Level.WARNING,
-                            "the listener of consumer ''{0}'' is still at work after its end",
+                            "the listener of consumer ''{0}'' is still running after the consumer ended",
                             LogText.of(id));
                     break;
                 }

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** One delivery of a queue of this node. Its links and its end are guarded by the queue's lock. */
+/** A delivery as a listener on this node sees it. */
 public final class LocalDelivery extends DeliveryState implements Delivery<Object> {
 
     private static final int RADIX = 36;
 
-    /** Payloads of fewer bytes are not worth reading again. */
+    /** Smaller payloads are not worth unloading and reading again. */
     private static final int LONG = 16 << 10;
 
     private static final Payload NOTHING = new Payload("", new byte[0]);
 
-    /** About what a message takes besides its payload. */
+    /** The approximate heap size of a message without its payload. */
     private static final int OVERHEAD = 256;
 
     private final Ulid messageId;
@@ -35,7 +35,7 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
 
     private volatile @Nullable MessageContent content;
 
-    /** Whether the content has no payload, which is in the store. */
+    /** True if the payload was unloaded and is only in the store. */
     private volatile boolean bare;
 
     private volatile @Nullable Object body;
@@ -50,9 +50,9 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
     }
 
     /**
-     * A delivery that leaves no state: there is nothing to settle.
+     * Creates a FIRE_AND_FORGET delivery.
      *
-     * @param since when the queue took the message, by its own time
+     * @param since the monotonic time of the send
      */
     LocalDelivery(LocalConsumer consumer, long number, StoredMessage message, long since) {
         super(consumer, null, number);
@@ -63,7 +63,7 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         this.content = message.content();
     }
 
-    /** About how many bytes a message takes that only the heap holds. */
+    /** Returns the approximate heap size of a message that is not stored. */
     static int heapBytes(MessageContent content) {
         return OVERHEAD + content.payload().size();
     }
@@ -78,11 +78,11 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
     }
 
     /**
-     * How long its consumer, which was ready when the message came, had to wait for it, in
-     * milliseconds; negative if it was not ready, or the message was not to be had at once.
+     * Returns the milliseconds from the send to this delivery. The result is negative if the
+     * consumer was busy at the send, or the message was not deliverable at once.
      *
-     * @param now the time in queues
-     * @param ready since when the consumer is ready
+     * @param now the monotonic time
+     * @param ready the time since which the consumer has been available
      */
     long waited(long now, long ready) {
         boolean plain =
@@ -94,7 +94,7 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         return plain && waited <= now - ready ? waited : -1;
     }
 
-    /** What the message carries, which is read from the store if need be. */
+    /** Returns the content, reading it from the store if necessary. */
     MessageContent content() {
         MessageContent known = content;
         if (known == null || bare) {
@@ -105,13 +105,13 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         return known;
     }
 
-    /** What the message carries besides its payload, which may be there too. */
+    /** Returns the topic and headers; the payload may be missing. */
     MessageContent head() {
         MessageContent known = content;
         return known == null ? content() : known;
     }
 
-    /** Lets go of a long payload as long as the store has it. */
+    /** Drops a large payload that the store still has. */
     public void unload() {
         MessageContent known = content;
         if (hasCopy() && !bare && known != null && known.payload().size() >= LONG) {
@@ -121,22 +121,21 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         }
     }
 
-    /** Has the payload at hand again, before the store forgets it. */
+    /** Loads the payload again before the store removes it. */
     void reload() {
         content();
     }
 
-    /** Whether its payload is in the store only. */
+    /** Returns whether the payload was unloaded. */
     boolean isBare() {
         return bare;
     }
 
-    /** Takes what the message carries, which was read from the store. */
+    /** Sets the content that was read ahead. */
     void loaded(MessageContent found) {
         content = found;
     }
 
-    /** Whether the content was found. */
     boolean isLoaded() {
         return content != null;
     }

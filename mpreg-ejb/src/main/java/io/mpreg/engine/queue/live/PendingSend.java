@@ -13,25 +13,25 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message on its way into a queue: its id is known and its room taken, and it is visible when the
- * store has it.
+ * A message that is being stored. Its keys are claimed and its capacity is taken, but consumers
+ * cannot see it yet.
  *
- * <p><b>Threads.</b> The store tells its progress on one thread; the outcome completes there, so it
- * is not shown to applications.
+ * <p><b>Threads.</b> The outcome completes on the store's thread, so applications never get it
+ * directly.
  */
-public final class PendingSend implements QueueStore.Progress {
+final class PendingSend implements QueueStore.Progress {
 
-    /** What is to be stored; settled before the store gets it. */
+    /** The message; it does not change once the store has it. */
     StoredMessage message;
 
     final int size;
 
-    /** By what it would be known if it came again; none if that does not matter. */
+    /** The deduplication keys; may be empty. */
     final List<DedupeKey> keys;
 
     final CompletableFuture<SendReceipt> outcome = new CompletableFuture<>();
 
-    /** When it began, by the time in queues. */
+    /** The monotonic time of the send. */
     final long since;
 
     private final LiveQueue queue;
@@ -43,7 +43,7 @@ public final class PendingSend implements QueueStore.Progress {
     long ref;
     Durability durability = Durability.MEMORY;
 
-    /** What has to be done onStored the storing of the message and the first sight of it. */
+    /** Runs after the message is stored and before it becomes deliverable. */
     private final @Nullable Runnable onStored;
 
     PendingSend(

@@ -8,19 +8,19 @@ import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Checks what clients say about queues. */
+/** Validates the names, settings and durations that clients pass. */
 public final class QueueArguments {
 
     private static final Duration MAX_DURATION = Duration.ofMillis(Long.MAX_VALUE);
 
     private QueueArguments() {}
 
-    /** Checks a name: 1 to 200 characters, letters, digits and some others. */
+    /** Checks a queue name against {@link NameGrammar}. */
     public static void check(String name) {
         NameGrammar.checkQueue(name);
     }
 
-    /** The settings of a queue: what was asked for, else the defaults. */
+    /** Validates a specification and fills its gaps with the defaults. */
     public static QueueSettings settings(QueueSpec spec, QueueSettings defaults) {
         int maxDepth = spec.maxDepth().orElse(defaults.maxDepth());
         int maxRetries = spec.maxRetries().orElse(defaults.maxRetries());
@@ -50,7 +50,7 @@ public final class QueueArguments {
                 notNegative("delayMs", spec.delay().orElse(defaults.delay())));
     }
 
-    /** Checks how long a message may wait; without an end for 0. */
+    /** Validates a time to live; zero means no expiry. */
     public static Optional<Duration> lifetime(Duration time) {
         return time.isZero() ? Optional.empty() : Optional.of(positive("ttlMs", time));
     }
@@ -63,7 +63,7 @@ public final class QueueArguments {
         return bounded(time);
     }
 
-    /** Checks a time that may be nothing. */
+    /** Checks a time that may be zero. */
     public static Duration notNegative(String field, Duration time) {
         if (time.isNegative()) {
             throw MpregRequestException.field(field, "it must not be negative, was " + time);
@@ -71,7 +71,9 @@ public final class QueueArguments {
         return bounded(time);
     }
 
-    /* For ever is so many milliseconds that they can be stored and told. */
+    /*
+     * Caps an endless duration, so that it can be stored and reported in milliseconds.
+     */
     private static Duration bounded(Duration time) {
         return Deadlines.millis(time) == Deadlines.NEVER ? MAX_DURATION : time;
     }

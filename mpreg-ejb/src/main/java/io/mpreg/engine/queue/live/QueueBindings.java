@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bindings of one queue, filed in the router.
+ * The bindings of one queue, registered in the router.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueBindings {
 
@@ -30,7 +30,7 @@ public final class QueueBindings {
         this.queue = queue;
     }
 
-    /** Binds, in place of earlier bindings of the same patterns; all or nothing. */
+    /** Binds all patterns or none, and replaces their earlier bindings. */
     public synchronized void bind(QueueBinding binding) {
         if (binding.patterns().isEmpty()) {
             throw MpregRequestException.field("patterns", "there must be at least one");
@@ -43,7 +43,11 @@ public final class QueueBindings {
         long more = patterns.stream().distinct().filter(p -> !byPattern.containsKey(p)).count();
         if (byPattern.size() + more > MAX_PATTERNS) {
             throw MpregLimitException.of(
-                    "queue '" + queue + "' is bound to " + MAX_PATTERNS + " patterns, the most",
+                    "queue '"
+                            + queue
+                            + "' is bound to "
+                            + MAX_PATTERNS
+                            + " patterns, which is the limit",
                     MAX_PATTERNS);
         }
         for (TopicPattern pattern : patterns) {
@@ -59,13 +63,13 @@ public final class QueueBindings {
                 byPattern.put(pattern, before);
                 continue;
             }
-            // The new one comes first, so that there is no moment without any.
+            // Add before removing, so that the pattern is never unbound.
             router.add(pattern, next);
             unregister(pattern, before);
         }
     }
 
-    /** Takes bindings back, all of them if no pattern is given; returns how many there were. */
+    /** Removes the bindings of the patterns, or all if none is given, and returns their number. */
     public synchronized int unbind(Collection<TopicPattern> patterns) {
         List<TopicPattern> which =
                 patterns.isEmpty()

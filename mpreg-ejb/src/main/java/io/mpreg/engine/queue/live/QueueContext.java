@@ -14,15 +14,15 @@ import io.mpreg.engine.time.UlidSource;
 import java.util.random.RandomGenerator;
 
 /**
- * What all queues of a node have in common.
+ * The services and limits that all queues of a node share.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueContext {
 
-    public static final long NANOS_PER_MILLI = 1_000_000;
+    static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** The part of the memory for messages that may be taken besides by those read ahead. */
+    /** Read-ahead may use a quarter of the cache size, in addition to the cache. */
     private static final int AHEAD_PART = 4;
 
     private static final long MIN_READ_AHEAD_BYTES = 256 << 10;
@@ -37,14 +37,13 @@ public final class QueueContext {
     final QueueEvents events;
     public final ConfirmedBatches batches = new ConfirmedBatches();
 
-    /** What may be kept on the heap. */
     public final MemoryBudget memory;
 
     public final MemoryAccount account;
 
     final QueueMemory contentMemory;
 
-    /** The bytes of messages that were read before it was their turn. */
+    /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
 
     public QueueContext(
@@ -73,12 +72,12 @@ public final class QueueContext {
                         Math.max(MIN_READ_AHEAD_BYTES, settings.cacheBytes() / AHEAD_PART));
     }
 
-    /** The time in queues: milliseconds that never go back. */
-    public long now() {
+    /** Returns the monotonic time in milliseconds. */
+    long now() {
         return platform.clock().nanos() / NANOS_PER_MILLI;
     }
 
-    /** The time for people and for the store: milliseconds since 1970. */
+    /** Returns the wall-clock time in milliseconds since 1970, for users and the store. */
     public long millis() {
         return platform.clock().millis();
     }

@@ -23,13 +23,13 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the monitor and, where somebody listens, the control plane what happens to messages.
+ * Reports message events to the monitor, and to the control topics that have subscribers.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; never called under a lock.
+ * <p><b>Threads.</b> Thread-safe. Only {@link #reserve} is called under a lock.
  */
 public final class QueueEvents {
 
-    /** For an event that has no sequence in the order yet. */
+    /** Marks an event without a reserved position in the timeline. */
     static final long NO_SEQUENCE = -1;
 
     private static final long[] NO_SEQUENCES = {};
@@ -50,7 +50,7 @@ public final class QueueEvents {
         return correlation(message.content(), message.head().id()).toString();
     }
 
-    /** The correlation id of a message, whose text it is. */
+    /** Returns an object whose {@code toString} is the message's correlation id. */
     public static Object correlation(MessageContent content, Ulid id) {
         String given = content.headers().values().get(Headers.CORRELATION_ID);
         return given != null ? given : id;
@@ -75,10 +75,9 @@ public final class QueueEvents {
     }
 
     /**
-     * A delivery was made.
+     * Reports a delivery.
      *
-     * @param waited how long a consumer that was ready had to wait for it, in milliseconds;
-     *     negative if none was
+     * @param waited the result of {@link LocalDelivery#waited}; negative if there is none
      */
     void delivered(
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long waited) {
@@ -89,17 +88,16 @@ public final class QueueEvents {
     }
 
     /**
-     * A delivery was acknowledged.
+     * Reports an acknowledgement.
      *
-     * @param now the time of the clock, in nanoseconds
+     * @param now the monotonic time in nanoseconds
      */
     void acknowledged(
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long now) {
         long latency = Math.max(1, now - delivery.handedAt());
         Map<String, String> details = delivery.consumer().details;
         if (monitor.watches(MpregSystem.QUEUE)) {
-            // What a consumer took says nothing about how the queue does: it is shown, not
-            // measured.
+            // A consumer's processing time appears in the timeline but is not the queue's latency.
             acknowledged.increment();
             monitor.remember(
                     event(
@@ -114,13 +112,13 @@ public final class QueueEvents {
         publish(topics, topics.completed, delivery, content, details);
     }
 
-    /** A delivery was returned without having failed. */
+    /** Reports a delivery that was returned without failing. */
     void returned(
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long sequence) {
         record("queue.requeued", delivery.messageId(), content, 0, true, topics.details, sequence);
     }
 
-    /** A delivery failed, and there will be another one. */
+    /** Reports a failed delivery that will be repeated. */
     void requeued(
             QueueTopics topics,
             LocalDelivery delivery,
@@ -131,7 +129,7 @@ public final class QueueEvents {
         record("queue.requeued", delivery.messageId(), content, 0, false, details, sequence);
     }
 
-    /** Tells the control plane that a delivery failed. */
+    /** Publishes a failed delivery on the control topic. */
     void failed(QueueTopics topics, LocalDelivery delivery, MessageContent content, String error) {
         publish(topics, topics.failed, delivery, content, Map.of("error", error));
     }

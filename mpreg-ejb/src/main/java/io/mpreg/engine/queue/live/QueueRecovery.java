@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue.live;
 
-import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.queue.spi.ContentFingerprint;
 import io.mpreg.engine.queue.spi.DedupeKey;
@@ -10,13 +10,12 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.Deduplication;
-import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The queues as a store remembers them. Used by one thread, before anybody else sees them. */
+/** Rebuilds the queues from the store. Used by one thread, before clients can reach them. */
 public final class QueueRecovery implements QueueStore.Recovery {
 
     private final QueueContext shared;
@@ -53,34 +52,38 @@ public final class QueueRecovery implements QueueStore.Recovery {
         if (queue == null) {
             throw new IllegalArgumentException("there is no queue " + head.queue());
         }
+        // Only the wall clock gives the age, and it may have been set back.
+        long age = Math.max(0, shared.millis() - head.sentAt());
+        Deduplication.FirstSend first = Deduplication.FirstSend.known(head.id());
+        List<DedupeKey> pinned = queue.deduplication().lasting(head.terms(), head.id());
+        List<DedupeKey> recent = recentKeys(queue, ref, head, age);
         queue.run(
                 state -> {
-                    remember(queue, state, ref, head);
-                    // Its age is known by the clock of the machine only, which may have been set
-                    // back.
-                    long age = Math.max(0, shared.millis() - head.sentAt());
-                    state.recover(ref, head, size, state.now() - age, states);
+                    long since = state.now() - age;
+                    state.deduplication().add(pinned, pinned, first, state.now());
+                    state.deduplication().add(recent, List.of(), first, since);
+                    state.recover(ref, head, size, since, states);
                 });
     }
 
-    /* What is still in the queue is known when it comes again. */
-    private void remember(LiveQueue queue, QueueState state, long ref, StoredHead head) {
-        Deduplication.FirstSend first = Deduplication.FirstSend.known(head.id());
-        Dedupe dedupe = queue.settings().dedupe();
-        long age = Math.max(0, shared.millis() - head.sentAt());
-        boolean recent = age < Deadlines.millis(queue.settings().dedupeWindow());
-        List<DedupeKey> lasting = state.deduplication().lasting(head.terms(), head.id());
-        state.deduplication().add(lasting, lasting, first, state.now());
-        boolean known = dedupe == Dedupe.ID && !lasting.isEmpty();
-        if (dedupe == Dedupe.OFF || known || !recent) {
-            return;
+    /* Returns the unpinned keys whose window is still open. May read the store. */
+    private static List<DedupeKey> recentKeys(
+            LiveQueue queue, long ref, StoredHead head, long age) {
+        if (age >= Deadlines.millis(queue.settings().dedupeWindow())) {
+            return List.of();
         }
-        DedupeKey key =
-                dedupe == Dedupe.FINGERPRINT
-                        ? ContentFingerprint.of(queue.read(ref))
-                        : new DedupeKey.Given(
-                                head.terms().dedupeId().orElseGet(head.id()::toString));
-        state.deduplication().add(List.of(key), List.of(), first, state.now() - age);
+        return switch (queue.settings().dedupe()) {
+            case OFF -> List.of();
+            case FINGERPRINT -> List.of(ContentFingerprint.of(queue.read(ref)));
+            case ID ->
+                    head.terms().guarantee() == Guarantee.EXACTLY_ONCE
+                            ? List.of()
+                            : List.of(
+                                    new DedupeKey.Given(
+                                            head.terms()
+                                                    .dedupeId()
+                                                    .orElseGet(head.id()::toString)));
+        };
     }
 
     @Override

@@ -6,10 +6,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes a queue when something in it falls due; there is at most one timer at a time. Guarded by
- * the queue's lock.
+ * The single timer of a queue, which runs its tick on a worker.
+ *
+ * <p><b>Threads.</b> Thread-safe.
  */
-public final class QueueTimer {
+final class QueueTimer {
 
     private static final long MAX_WAIT_MS = Duration.ofDays(1).toMillis();
     private static final Duration RETRY = Duration.ofMillis(250);
@@ -20,12 +21,12 @@ public final class QueueTimer {
     private Timers.@Nullable Timer timer;
     private boolean off;
 
-    public QueueTimer(QueueContext shared, Runnable tick) {
+    QueueTimer(QueueContext shared, Runnable tick) {
         this.shared = shared;
         this.tick = tick;
     }
 
-    /** Sees to it that the queue wakes at that time at the latest. */
+    /** Schedules a tick no later than a monotonic time. */
     synchronized void fireBy(long due) {
         if (due >= set || off) {
             return;
@@ -38,7 +39,7 @@ public final class QueueTimer {
         timer = shared.platform.timers().schedule(Duration.ofMillis(wait), this::fire);
     }
 
-    /** Notes that the queue is awake. */
+    /** Clears the timer. Must precede the tick, which requests the next one. */
     synchronized void fired() {
         set = Deadlines.NEVER;
         timer = null;

@@ -4,7 +4,7 @@ import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import java.util.Map;
 
-/** The topics on which a queue tells what happens in it. */
+/** The control topics of one queue. */
 final class QueueTopics {
     final String queue;
     final Map<String, String> details;

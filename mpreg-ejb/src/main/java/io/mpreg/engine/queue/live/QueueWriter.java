@@ -25,10 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes messages into a queue: knows those that come twice, finds room, has them stored, and lets
- * them be seen when they are as safe as the queue says.
+ * Starts the sends of a queue: detects duplicates, reserves capacity and passes the message to the
+ * store.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueWriter {
 
@@ -47,11 +47,11 @@ public final class QueueWriter {
     }
 
     /**
-     * The refusal of what would be refused anyway, before anything else is done for it; null if
-     * there may be room.
+     * Returns a refusal if the queue is certainly full, before any work is spent on the message;
+     * otherwise null.
      */
     public @Nullable RefusedStage<SendReceipt> refusal(Guarantee guarantee) {
-        // A duplicate needs no room; what nobody keeps neither.
+        // Duplicates and FIRE_AND_FORGET messages need no capacity.
         boolean full =
                 capacity.messages().isFull()
                         && settings.dedupe() == Dedupe.OFF
@@ -60,20 +60,19 @@ public final class QueueWriter {
         return full ? refusals.ofMessages() : null;
     }
 
-    /** Sends a message. */
     public CompletableFuture<SendReceipt> send(StoredMessage message) {
         return send(message, keys(message), null, false);
     }
 
-    /** Sends a message on behalf of a caller that will only wait for the outcome. */
+    /** Sends for a blocking caller, whose thread may do the write. */
     public CompletableFuture<SendReceipt> sendAndDrive(StoredMessage message) {
         return send(message, keys(message), null, true);
     }
 
     /**
-     * Sends a message that was in a queue before, so that it is no duplicate.
+     * Sends a redriven message without checking for duplicates.
      *
-     * @param onStored done when the message is stored and nobody has seen it yet; must not wait
+     * @param onStored runs before the stored message becomes deliverable; must not block
      */
     public CompletableFuture<SendReceipt> resend(StoredMessage message, Runnable onStored) {
         return send(message, lasting(message), onStored, false);
@@ -129,7 +128,7 @@ public final class QueueWriter {
         }
     }
 
-    /** Makes a dead letter of a message that never was in a queue. */
+    /** Stores an unroutable message as a dead letter. */
     public CompletableFuture<Boolean> deadLetter(Ulid id, MessageContent content, String reason) {
         long now = shared.millis();
         StoredHead head = new StoredHead(queue.number(), id, now, DeliveryTerms.PLAIN, 1);

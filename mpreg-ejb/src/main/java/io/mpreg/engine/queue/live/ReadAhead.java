@@ -9,12 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a consumer is about to deliver, and what is not at hand, from the store in one go: the
- * messages of one batch mostly lie one behind the other there. What it holds is bounded for all
- * consumers of a node together ({@link QueueContext#readAhead}); what finds no room is read when it
- * is its turn.
+ * Reads the uncached content of a consumer's batch in one call, since those messages are usually
+ * adjacent in the store. {@link QueueContext#readAhead} limits the bytes for the whole node; other
+ * messages are read at their delivery.
  *
- * <p><b>Threads.</b> For one consumer's thread, without locks.
+ * <p><b>Threads.</b> Used by one consumer's task, without locks.
  */
 final class ReadAhead {
 
@@ -26,17 +25,14 @@ final class ReadAhead {
     private final @Nullable MessageContent[] contents;
     private long held;
 
-    /**
-     * @param most how many deliveries there are at a time
-     */
-    ReadAhead(QueueContext shared, int most) {
+    ReadAhead(QueueContext shared, int batchSize) {
         this.shared = shared;
-        this.wanting = new @Nullable LocalDelivery[most];
-        this.refs = new long[most];
-        this.contents = new @Nullable MessageContent[most];
+        this.wanting = new @Nullable LocalDelivery[batchSize];
+        this.refs = new long[batchSize];
+        this.contents = new @Nullable MessageContent[batchSize];
     }
 
-    /** Reads what some deliveries carry that are about to be made. */
+    /** Loads the content of the first {@code count} deliveries. */
     void read(LocalDelivery[] deliveries, int count) {
         int wanted = 0;
         for (int i = 0; i < count; i++) {
@@ -62,7 +58,7 @@ final class ReadAhead {
                 }
             }
         } catch (MpregException e) {
-            // Each is read alone then, which tells what there is to it.
+            // Each message is then read alone, which reports its own error.
             LOG.log(Level.DEBUG, "messages are read one by one", e);
         } finally {
             Arrays.fill(contents, null);
@@ -70,7 +66,7 @@ final class ReadAhead {
         }
     }
 
-    /** The deliveries are made. */
+    /** Releases the budget after the batch is delivered. */
     void done() {
         shared.readAhead.release(held);
         held = 0;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Settles the deliveries of a queue.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Settlements {
 
@@ -44,7 +44,9 @@ public final class Settlements {
         return settling.outcome;
     }
 
-    /* Whoever listens to what is completed gets its payload, which the store is about to forget. */
+    /*
+     * The completion event includes the payload, which the store is about to remove.
+     */
     private void prepare(LocalDelivery delivery) {
         if (delivery.isBare()
                 && shared.router.reachesAnyone(queue.topics().completed, MessageKind.CONTROL)) {
@@ -53,11 +55,11 @@ public final class Settlements {
     }
 
     /**
-     * Acknowledges several at once.
+     * Acknowledges several deliveries in one step.
      *
-     * @param done gets the places of those that were not settled before
-     * @param first the place of the first one
-     * @return completes when all of them are as safe as the queue says
+     * @param done receives the indexes of the deliveries that this call settles
+     * @param first the index of the first delivery
+     * @return completes when all acknowledgements are durable
      */
     public CompletableFuture<Boolean> acknowledge(
             List<LocalDelivery> deliveries, BitSet done, int first) {
@@ -96,19 +98,19 @@ public final class Settlements {
         boolean release = refusal.action() == Refusal.Action.RELEASE;
         if ((last || release) && delay > 0) {
             throw MpregRequestException.field(
-                    "delayMs", "a message does not wait with the action " + refusal.action());
+                    "delayMs", "a delay is not allowed with the action " + refusal.action());
         }
         if (release) {
             return CompletableFuture.completedFuture(queue.call(s -> s.giveBack(delivery)));
         }
-        // A delay counts also where the action does not ask for one.
+        // A delay also applies without the action DELAY.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
         long wait = delayed ? delay : QueueState.DEFAULT_PAUSE;
         String reason = error.isEmpty() ? "refused" : error;
         return fail(delivery, error, wait, last ? reason : null);
     }
 
-    /** A message cannot be read by its consumer: it would fail every time. */
+    /** Makes an unreadable message a dead letter, since every redelivery would fail too. */
     void unreadable(LocalDelivery delivery, String error) {
         fail(delivery, error, QueueState.DEFAULT_PAUSE, "not readable: " + error);
     }
@@ -127,7 +129,7 @@ public final class Settlements {
         return CompletableFuture.completedFuture(queue.call(s -> s.extend(delivery, time)));
     }
 
-    /** Learns whether a settlement is as safe as the queue says. */
+    /** Completes when a settlement is durable. */
     private static final class PendingSettlement implements QueueStore.Progress {
         final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
 

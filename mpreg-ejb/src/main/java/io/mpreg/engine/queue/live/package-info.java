@@ -1,4 +1,7 @@
-/** Queues. */
+/**
+ * A running queue: the lock, timer, store calls and consumer threads around its state machine. The
+ * queue system's facade uses it. Start at {@link io.mpreg.engine.queue.live.LiveQueue}.
+ */
 @NullMarked
 package io.mpreg.engine.queue.live;
 

@@ -3,10 +3,9 @@ package io.mpreg.engine.queue.spi;
 import java.util.Objects;
 
 /**
- * Somebody to whom a BROADCAST or QUORUM was sent, and who is waited for while away.
+ * A consumer for which a BROADCAST or QUORUM waits while it is away.
  *
- * @param name the consumer, known by its group and its id
- * @param named whether somebody chose the id, rather than a client for the time that it lives
+ * @param named true if the user chose the id, false if a client generated it
  */
 public record Addressee(ConsumerName name, boolean named) {
     public Addressee {

@@ -5,18 +5,18 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * A place in the order in which a queue is browsed: messages that can be delivered by priority and
- * order, then those that are delayed, by when they are due. It stays one when messages come and go.
+ * A position in the browse order: ready messages by priority and order, then delayed ones by due
+ * time. It stays valid while messages come and go.
  *
- * @param delayed whether it is among the delayed ones
- * @param rank the priority of a message in a priority queue, higher ones first, else 0; of a
- *     delayed one when it is due, by the time in queues, the earliest first
- * @param order the place among equals
+ * @param delayed true among the delayed messages
+ * @param rank the priority (0 outside priority queues), or the monotonic due time of a delayed
+ *     message
+ * @param order the position within the rank
  */
 public record BrowsePosition(boolean delayed, long rank, long order)
         implements Comparable<BrowsePosition> {
 
-    /** Before the first message. */
+    /** The position before the first message. */
     public static final BrowsePosition START = new BrowsePosition(false, Long.MAX_VALUE, -1);
 
     private static final Comparator<BrowsePosition> ORDER =
@@ -24,7 +24,7 @@ public record BrowsePosition(boolean delayed, long rank, long order)
                     .thenComparingLong(place -> place.delayed ? place.rank : -place.rank)
                     .thenComparingLong(BrowsePosition::order);
 
-    /** The place that a cursor means. */
+    /** Parses a cursor. */
     public static BrowsePosition of(Optional<String> cursor) {
         if (cursor.isEmpty()) {
             return START;
@@ -36,7 +36,7 @@ public record BrowsePosition(boolean delayed, long rank, long order)
         return new BrowsePosition(parts[0].equals("d"), number(parts[1]), number(parts[2]));
     }
 
-    /** A number in a cursor. */
+    /** Parses a number in a cursor. */
     public static long number(String text) {
         try {
             return Long.parseLong(text);
@@ -46,10 +46,10 @@ public record BrowsePosition(boolean delayed, long rank, long order)
     }
 
     private static MpregRequestException wrong() {
-        return MpregRequestException.field("cursor", "it is none that this operation returned");
+        return MpregRequestException.field("cursor", "it was not returned by this operation");
     }
 
-    /** The cursor that means this place. */
+    /** Formats this position as a cursor. */
     public String cursor() {
         return (delayed ? "d_" : "w_") + rank + '_' + order;
     }

@@ -2,16 +2,16 @@ package io.mpreg.engine.queue.spi;
 
 import java.util.regex.Pattern;
 
-/** Whether a consumer may come back, going by its id. */
+/** The origin of a consumer id, which decides whether the consumer can come back. */
 public enum ConsumerIdKind {
 
-    /** It was given no id: nobody could come back under it. */
+    /** No id was given, so the consumer cannot come back. */
     NONE,
 
-    /** Its client made the id, and comes back with it as long as the client lives. */
+    /** The client generated the id and reuses it for as long as it runs. */
     CLIENT,
 
-    /** Somebody chose the id, and may come back with it at any time. */
+    /** The user chose the id and may reuse it at any time. */
     NAME;
 
     private static final Pattern MADE =
@@ -19,7 +19,7 @@ public enum ConsumerIdKind {
                     "(.*-)?([0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
                             + "|[0-7][0-9A-HJKMNP-TV-Z]{25})");
 
-    /** What goes for an id that a consumer was given: those that end in a UUID or ULID are made. */
+    /** Classifies an id. An id that ends in a UUID or ULID counts as generated. */
     public static ConsumerIdKind of(String id) {
         return MADE.matcher(id).matches() ? CLIENT : NAME;
     }

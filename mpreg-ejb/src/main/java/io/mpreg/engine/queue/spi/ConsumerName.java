@@ -3,11 +3,11 @@ package io.mpreg.engine.queue.spi;
 import java.util.Objects;
 
 /**
- * Who acknowledged a message that goes to several.
+ * The name by which a BROADCAST or QUORUM recognises a consumer.
  *
  * @param group the consumer group
- * @param id the id of the consumer; empty if another consumer of the group had the same, so that
- *     nobody can tell which one it was
+ * @param id the consumer id; empty in an acknowledgement if two consumers of the group had the same
+ *     id
  */
 public record ConsumerName(String group, String id) {
     public ConsumerName {

@@ -3,12 +3,11 @@ package io.mpreg.engine.queue.spi;
 import java.util.Objects;
 
 /**
- * How a message became a dead letter.
+ * The circumstances in which a copy became a dead letter.
  *
- * @param reason why
- * @param attempts how often it was delivered
- * @param lastError what the last refusal said; empty if there was none
- * @param diedAt when, in milliseconds since 1970
+ * @param attempts the number of failed deliveries
+ * @param lastError the text of the last rejection; empty if there was none
+ * @param diedAt the time in milliseconds since 1970
  */
 public record DeadLetterCause(String reason, int attempts, String lastError, long diedAt) {
     public DeadLetterCause {

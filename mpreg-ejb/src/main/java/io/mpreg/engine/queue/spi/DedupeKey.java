@@ -5,23 +5,22 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Objects;
 
-/** By what a message is known when it comes again. */
+/** A key that identifies duplicates of a message. */
 public sealed interface DedupeKey {
 
-    /** What kind of key it is, for the store. */
     Kind kind();
 
-    /** The key as text, unique among those of its kind. */
+    /** Returns the stored form, which is unique within the kind. */
     String text();
 
-    /** The kinds of keys. */
+    /** The kinds of keys. Their ordinals are stored. */
     enum Kind {
         MESSAGE_ID,
         GIVEN,
         FINGERPRINT
     }
 
-    /** The key that is stored like that. */
+    /** Parses a stored key. */
     static DedupeKey of(Kind kind, String text) {
         return switch (kind) {
             case MESSAGE_ID -> new MessageId(Ulid.parse(text));
@@ -33,7 +32,7 @@ public sealed interface DedupeKey {
         };
     }
 
-    /** The id of a message of which only one shall be worked on. */
+    /** The id of an EXACTLY_ONCE message. */
     record MessageId(Ulid id) implements DedupeKey {
         public MessageId {
             Objects.requireNonNull(id, "id");
@@ -50,7 +49,7 @@ public sealed interface DedupeKey {
         }
     }
 
-    /** What the sender gave, or the message's id in its place. */
+    /** The sender's deduplication id, or the message id if there is none. */
     record Given(String text) implements DedupeKey {
         public Given {
             Objects.requireNonNull(text, "text");
@@ -62,7 +61,7 @@ public sealed interface DedupeKey {
         }
     }
 
-    /** A SHA-256, in four parts. */
+    /** A content fingerprint in four parts. */
     record Sha256(long a, long b, long c, long d) implements DedupeKey {
         @Override
         public Kind kind() {

@@ -7,15 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What the sender of a message asked for.
+ * The delivery options of a message.
  *
- * @param guarantee what was promised
- * @param priority higher ones first in a priority queue
- * @param notBefore when it may be delivered first, in milliseconds since 1970; 0 for at once
- * @param expiresAt when it is worthless, in milliseconds since 1970; {@link #NEVER} for never
- * @param orderingKey messages of one key are delivered one after the other
- * @param dedupeId what makes it the same message as another
- * @param requiredAcks how many acknowledgements a quorum needs
+ * @param priority higher values go first in a priority queue
+ * @param notBefore the earliest delivery in milliseconds since 1970; 0 for no delay
+ * @param expiresAt the expiry in milliseconds since 1970, or {@link #NEVER}
+ * @param orderingKey messages with the same key are delivered one at a time
+ * @param dedupeId the sender's deduplication id
+ * @param requiredAcks the size of a quorum
  */
 public record DeliveryTerms(
         Guarantee guarantee,
@@ -26,10 +25,10 @@ public record DeliveryTerms(
         Optional<String> dedupeId,
         int requiredAcks) {
 
-    /** The end of a message that does not expire. */
+    /** The expiry time of a message that does not expire. */
     public static final long NEVER = Deadlines.NEVER;
 
-    /** What a sender gets who asks for nothing. */
+    /** The default terms. */
     public static final DeliveryTerms PLAIN =
             new DeliveryTerms(
                     Guarantee.AT_LEAST_ONCE, 0, 0, NEVER, Optional.empty(), Optional.empty(), 1);
@@ -40,16 +39,16 @@ public record DeliveryTerms(
         Objects.requireNonNull(dedupeId, "dedupeId");
     }
 
-    /** These terms, or the one object for plain ones. */
+    /** Returns the shared {@link #PLAIN} instance if it equals these terms, otherwise this. */
     public DeliveryTerms canonical() {
         return equals(PLAIN) ? PLAIN : this;
     }
 
     /**
-     * These terms, with what the queue says in place of what the sender left out.
+     * Applies the queue's delay and time to live unless the sender has set them.
      *
-     * @param now in milliseconds since 1970
-     * @param ownLife whether the sender said how long the message lives, be it for ever
+     * @param now the time in milliseconds since 1970
+     * @param ownLife true if the sender has set a time to live, even an endless one
      */
     public DeliveryTerms in(QueueSettings queue, long now, boolean ownLife) {
         boolean lives = !ownLife && queue.timeToLive().isPresent();
@@ -68,7 +67,7 @@ public record DeliveryTerms(
                 requiredAcks);
     }
 
-    /** Whether each consumer gets a copy of its own. */
+    /** Returns whether each consumer gets its own copy. */
     public boolean isDirected() {
         return guarantee == Guarantee.BROADCAST || guarantee == Guarantee.QUORUM;
     }

@@ -6,15 +6,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a message carries, which is not needed to keep its place in a queue.
+ * The part of a message that is needed only for its delivery.
  *
- * @param topic the topic it was sent by
- * @param headers the named strings beside the payload
- * @param payload its body, opaque
+ * @param topic the topic that the message was sent with
  */
 public record MessageContent(Optional<String> topic, Headers headers, Payload payload) {
 
-    /** About what the objects of a message take besides its text and bytes. */
+    /** The approximate size of the objects without their text and bytes. */
     private static final int OVERHEAD = 64;
 
     public MessageContent {
@@ -23,7 +21,7 @@ public record MessageContent(Optional<String> topic, Headers headers, Payload pa
         Objects.requireNonNull(payload, "payload");
     }
 
-    /** About how many bytes it takes. */
+    /** Returns the approximate size in bytes. */
     public int size() {
         int size = OVERHEAD + payload.size() + payload.contentType().length();
         size += topic.isPresent() ? topic.get().length() : 0;

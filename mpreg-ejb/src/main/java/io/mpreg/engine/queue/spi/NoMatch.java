@@ -1,15 +1,15 @@
 package io.mpreg.engine.queue.spi;
 
-/** What becomes of a topic-routed send when no queue is bound to its topic. */
+/** The action for a topic-routed send that matches no binding. */
 public enum NoMatch {
-    /** It fails. */
+    /** The send fails. */
     FAIL,
-    /** It goes to the queue that is named as the topic, if there is one; else it fails. */
+    /** The message goes to the queue with the topic's name; without one, the send fails. */
     FALLBACK_DIRECT,
-    /** It is tried again a few times, in case a binding is on its way; then it fails. */
+    /** The send is retried a few times in case a binding appears, then fails. */
     RETRY_WITH_BACKOFF,
-    /** It is not sent; the receipt names no queue. */
+    /** The message is dropped, and the receipt names no queue. */
     DROP,
-    /** It becomes a dead letter of the queue {@link QueueEngineSettings#UNROUTABLE}. */
+    /** The message becomes a dead letter of {@link QueueEngineSettings#UNROUTABLE}. */
     DEAD_LETTER
 }

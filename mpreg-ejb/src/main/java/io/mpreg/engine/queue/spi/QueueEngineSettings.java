@@ -11,19 +11,18 @@ import java.util.Optional;
 /**
  * The limits and defaults of queues.
  *
- * @param queue what a queue gets that its maker leaves out
+ * @param queue the defaults for a new queue
  * @param maxBackoff the longest pause before a redelivery
- * @param maxBytes about how many bytes the messages of one queue may take
- * @param maxQueues how many queues a node takes
- * @param autoCreate whether sending to a queue that does not exist makes it
- * @param prefetch how many unsettled deliveries a consumer may have that asks for nothing
- * @param maxFanOut how many queues one topic-routed send reaches at the most
- * @param noMatch what becomes of a topic-routed send that reaches none
- * @param cacheBytes about how many bytes of messages all queues together keep on the heap
- * @param maxDeadLetters how many dead letters one queue keeps; the oldest go first
- * @param groupTime how long a consumer group without consumers is waited for, while there are
- *     others
- * @param quietTime how long the end of a consumer, and of the node, waits for a listener at work
+ * @param maxBytes the approximate byte limit of one queue
+ * @param maxQueues the limit of queues on a node
+ * @param autoCreate true if a send creates a missing queue
+ * @param prefetch the default limit of unsettled deliveries per consumer
+ * @param maxFanOut the limit of queues for one topic-routed send
+ * @param noMatch the action for a topic-routed send that matches no binding
+ * @param cacheBytes the approximate size of the content cache of all queues
+ * @param maxDeadLetters the limit of dead letters per queue; the oldest go first
+ * @param groupTime the time after which a group without consumers is removed, unless it is the last
+ * @param quietTime the time for which a closing consumer or node waits for a running listener
  */
 public record QueueEngineSettings(
         QueueSettings queue,
@@ -39,7 +38,7 @@ public record QueueEngineSettings(
         Duration groupTime,
         Duration quietTime) {
 
-    /** The queue whose dead letters are the messages that no queue was bound for. */
+    /** The queue that keeps unroutable messages as dead letters. */
     public static final String UNROUTABLE = "unroutable";
 
     public QueueEngineSettings {
@@ -56,7 +55,7 @@ public record QueueEngineSettings(
         atLeast("maxDeadLetters", maxDeadLetters, 1);
     }
 
-    /** What a node has that configures nothing. */
+    /** Returns the settings of a node without configuration. */
     public static QueueEngineSettings defaults() {
         return new QueueEngineSettings(
                 new QueueSettings(
@@ -84,7 +83,7 @@ public record QueueEngineSettings(
                 Duration.ofSeconds(30));
     }
 
-    /** The same with other defaults for queues. */
+    /** Returns a copy with other queue defaults. */
     public QueueEngineSettings queue(QueueSettings defaults) {
         return new QueueEngineSettings(
                 defaults,
@@ -101,7 +100,7 @@ public record QueueEngineSettings(
                 quietTime);
     }
 
-    /** The same with other limits on queues. */
+    /** Returns a copy with other limits. */
     public QueueEngineSettings limits(int queues, long bytes, int deadLetters) {
         return new QueueEngineSettings(
                 queue,
@@ -118,7 +117,7 @@ public record QueueEngineSettings(
                 quietTime);
     }
 
-    /** The same with queues that sending makes, or not. */
+    /** Returns a copy with automatic creation on or off. */
     public QueueEngineSettings autoCreate(boolean made) {
         return new QueueEngineSettings(
                 queue,
@@ -135,7 +134,7 @@ public record QueueEngineSettings(
                 quietTime);
     }
 
-    /** The same with other rules of topic-routed sending. */
+    /** Returns a copy with other rules for topic-routed sends. */
     public QueueEngineSettings routing(int fanOut, NoMatch action) {
         return new QueueEngineSettings(
                 queue,
@@ -152,7 +151,7 @@ public record QueueEngineSettings(
                 quietTime);
     }
 
-    /** The same with that many bytes of messages on the heap. */
+    /** Returns a copy with another cache size. */
     public QueueEngineSettings cache(long bytes) {
         return new QueueEngineSettings(
                 queue,

@@ -7,52 +7,46 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers queues, their messages, and what became of these.
+ * Stores queues, their messages and the states of the copies.
  *
- * <p>A message is named by the reference that the store made for it; it is not 0, and valid until
- * the message is finished.
+ * <p>The store gives each message a reference, which is never 0 and stays valid until the message
+ * is finished.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Nothing here is called under a lock of
- * a queue.
+ * <p><b>Threads.</b> Thread-safe. No method is called under a queue's lock.
  */
 public interface QueueStore extends AutoCloseable {
 
-    /** In place of a group: the message as a whole. */
+    /** The group number that stands for the whole message. */
     int ALL = -1;
 
     /**
-     * Says how to tell of progress: a store that has much to tell does so within {@code turn},
-     * which it calls without any lock; called once, before {@link #recover}.
+     * Sets the wrapper in which the store runs each batch of {@link Progress} callbacks, without
+     * holding a lock. Called once, before {@link #recover}.
      */
     default void batchCallbacksWith(Consumer<Runnable> turn) {}
 
-    /** Presents everything that is remembered; called once, before anything but that. */
+    /** Replays the stored data. Called once, before any read or write. */
     void recover(Recovery recovery);
 
-    /**
-     * Remembers a queue, in place of what was remembered of it; returns when that is on stable
-     * storage.
-     */
+    /** Stores or replaces a queue's definition, and returns when it is on stable storage. */
     void save(StoredQueue queue);
 
     /**
-     * Forgets a queue; returns when that is on stable storage.
+     * Removes a queue, and returns when the removal is on stable storage.
      *
-     * @param refs its messages, which are forgotten with it
+     * @param refs the queue's messages, which are removed too
      */
     void drop(int queue, long[] refs);
 
     /**
-     * Remembers a message.
+     * Stores a message.
      *
-     * @throws MpregException if the store can take nothing at present; {@code progress} learns
-     *     nothing then
+     * @throws MpregException if the store refuses the write; {@code progress} is not called then
      */
     void put(StoredMessage message, Durability level, Progress progress);
 
     /**
-     * Remembers a message on behalf of a caller that will only wait for it, and does what it waits
-     * for on its own thread where that is sooner.
+     * Stores a message for a blocking caller, on the caller's thread if that is faster.
      *
      * @throws MpregException as {@link #put}
      */
@@ -62,73 +56,72 @@ public interface QueueStore extends AutoCloseable {
     }
 
     /**
-     * What a message carries.
+     * Reads the content of a message.
      *
      * @throws MpregException {@link io.mpreg.api.ErrorCode#STORAGE} if it cannot be read
      */
     MessageContent read(long ref);
 
     /**
-     * What those of some messages carry that can be read together for less than one by one; the
-     * rest is left as it is, whatever the reason: {@link #read} tells it.
+     * Reads several messages if that is cheaper than reading them singly. It may skip any of them;
+     * {@link #read} reports errors.
      *
-     * @param refs the messages
-     * @param count how many of them
-     * @param into gets the content of each at its place
+     * @param count the number of valid references
+     * @param into receives each content at the index of its reference
      */
     default void readTogether(long[] refs, int count, @Nullable MessageContent[] into) {}
 
     /**
-     * Remembers that a group, or everyone, is done with a message; for everyone the message is
-     * forgotten, dead letters included.
+     * Records that a group is done with a message. {@link #ALL} removes the message with its dead
+     * letters.
      */
     void finish(long ref, int group, Durability level, Progress progress);
 
     /**
-     * Forgets a message, and remembers by what it is known when it comes again: nobody finds
-     * neither of both after a restart.
+     * Removes a message and stores its deduplication keys. A restart finds the message, the keys or
+     * both.
      *
-     * <p>A store that forgets everything with the process need not remember that either.
+     * <p>A store that does not survive a restart may ignore the keys.
      */
     default void finish(long ref, List<StoredMark> marks, Durability level, Progress progress) {
         finish(ref, ALL, level, progress);
     }
 
-    /** Remembers who acknowledged a message that goes to several and is not done yet. */
+    /** Records a consumer's acknowledgement of an unfinished BROADCAST or QUORUM. */
     default void acknowledged(
             long ref, ConsumerName receiver, Durability level, Progress progress) {
         progress.reached(ref, level);
     }
 
-    /** Remembers that a message waits no longer for one of those to whom it was addressed. */
+    /** Records that a message no longer waits for an addressee. */
     default void left(long ref, ConsumerName receiver, Durability level, Progress progress) {
         progress.reached(ref, level);
     }
 
-    /** Remembers how many deliveries of a copy failed. */
+    /** Records the number of failed deliveries of a copy. */
     void failed(long ref, int group, int times, Durability level, Progress progress);
 
-    /** Remembers that a copy is a dead letter. */
+    /** Records that a copy is a dead letter. */
     void deadLetter(
             long ref, int group, DeadLetterCause cause, Durability level, Progress progress);
 
-    /** Does what the caller is about to wait for on its own thread, where that is sooner. */
+    /** Performs pending writes on the caller's thread if that is faster than waiting. */
     void drive();
 
-    /** Finishes what was begun and lets go of everything. */
+    /** Completes pending writes and releases all resources. */
     @Override
     void close();
 
     /**
-     * Learns what became of something that was to be remembered; one method is called, once,
-     * perhaps before the call that it belongs to returns.
+     * Receives the result of a write. Exactly one method is called once, possibly before the write
+     * call returns.
      *
-     * <p><b>Threads.</b> Called by a thread of the store, in the order of the calls that are alike;
-     * it must be short and wait for nothing.
+     * <p><b>Threads.</b> Called on a thread of the store, in order for writes of the same kind. It
+     * must be short and must not block.
      */
     interface Progress {
 
-        /** For what nobody waits for. */
+        /** Ignores the result. */
         Progress IGNORED =
                 new Progress() {
                     @Override
@@ -138,26 +131,26 @@ public interface QueueStore extends AutoCloseable {
                     public void failed(MpregException reason) {}
                 };
 
-        /** It is as safe as asked for, or safer. */
+        /** Reports that the write has reached at least the requested durability. */
         void reached(long ref, Durability level);
 
-        /** Nobody knows whether it will be remembered. */
+        /** Reports a failure; the write may or may not survive. */
         void failed(MpregException reason);
     }
 
-    /** Takes in what was remembered. */
+    /** Receives the stored data at the start. */
     interface Recovery {
 
-        /** A queue; before its messages. */
+        /** Receives a queue, before its messages. */
         void queue(StoredQueue queue);
 
-        /** By what a message that is done is known; before the messages. */
+        /** Receives a deduplication mark, before the messages. */
         void mark(StoredMark mark);
 
         /**
-         * A message, in the order of sending.
+         * Receives a message, in the order of sending.
          *
-         * @param size about how many bytes it takes
+         * @param size the approximate size in bytes
          */
         void message(long ref, StoredHead head, int size, StoredCopies states);
     }

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What became of the copies of a message so far, by consumer group.
+ * The stored progress of a message's copies. The update methods return a new value.
  *
- * @param finished the groups that are done with it, one bit each
- * @param failed how many deliveries failed
- * @param dead the copies that are dead letters
- * @param acknowledged who acknowledged it, of a message that goes to several
- * @param left who is not an addressee of it any more, of such a message
+ * @param finished the groups that are done, one bit each
+ * @param failed the number of failed deliveries by group
+ * @param dead the dead letters by group
+ * @param acknowledged the consumers that have acknowledged a BROADCAST or QUORUM
+ * @param left the consumers that are no longer its addressees
  */
 public record StoredCopies(
         long finished,
@@ -21,7 +21,7 @@ public record StoredCopies(
         List<ConsumerName> acknowledged,
         List<ConsumerName> left) {
 
-    /** Nothing happened yet. */
+    /** The progress of a new message. */
     public static final StoredCopies FRESH = new StoredCopies(0, Map.of(), Map.of());
 
     public StoredCopies {
@@ -31,39 +31,39 @@ public record StoredCopies(
         left = List.copyOf(left);
     }
 
-    /** What became of the copies of a message that goes to groups. */
+    /** Creates the progress of a message that has a copy for each group. */
     public StoredCopies(
             long finished, Map<Integer, Integer> failed, Map<Integer, DeadLetterCause> buried) {
         this(finished, failed, buried, List.of(), List.of());
     }
 
-    /** The same, with a group that is done. */
+    /** Marks a group as done. */
     public StoredCopies finished(int group) {
         Map<Integer, DeadLetterCause> next = new HashMap<>(dead);
         next.remove(group);
         return new StoredCopies(finished | 1L << group, failed, next, acknowledged, left);
     }
 
-    /** The same, with that many failed deliveries of a copy. */
+    /** Sets a group's number of failed deliveries. */
     public StoredCopies failed(int group, int times) {
         Map<Integer, Integer> counts = new HashMap<>(failed);
         counts.put(group, times);
         return new StoredCopies(finished, counts, dead, acknowledged, left);
     }
 
-    /** The same, with a copy that is a dead letter. */
+    /** Marks a group's copy as a dead letter. */
     public StoredCopies dead(int group, DeadLetterCause cause) {
         Map<Integer, DeadLetterCause> next = new HashMap<>(dead);
         next.put(group, cause);
         return new StoredCopies(finished, failed, next, acknowledged, left);
     }
 
-    /** The same, with one more who acknowledged. */
+    /** Adds an acknowledgement. */
     public StoredCopies acknowledged(ConsumerName receiver) {
         return new StoredCopies(finished, failed, dead, with(acknowledged, receiver), left);
     }
 
-    /** The same, with one more who is not an addressee any more. */
+    /** Marks an addressee as having left. */
     public StoredCopies left(ConsumerName receiver) {
         return new StoredCopies(finished, failed, dead, acknowledged, with(left, receiver));
     }

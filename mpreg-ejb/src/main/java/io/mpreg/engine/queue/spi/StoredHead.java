@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What is needed of a message to keep its place in a queue.
+ * The part of a message that the queue needs to order and schedule it.
  *
- * @param queue the number of its queue
- * @param id its id
- * @param sentAt when the queue took it, in milliseconds since 1970
- * @param terms what its sender asked for
+ * @param queue the queue number
+ * @param sentAt the send time in milliseconds since 1970
  * @param groups the consumer groups that get a copy, one bit each
- * @param addressees who is waited for, of a message that goes to every consumer
+ * @param addressees the consumers for which a BROADCAST or QUORUM waits
  */
 public record StoredHead(
         int queue,
@@ -28,12 +26,12 @@ public record StoredHead(
         addressees = List.copyOf(addressees);
     }
 
-    /** The head of a message that waits for nobody in particular. */
+    /** Creates a head without addressees. */
     public StoredHead(int queue, Ulid id, long sentAt, DeliveryTerms terms, long groups) {
         this(queue, id, sentAt, terms, groups, List.of());
     }
 
-    /** The same with addressees. */
+    /** Returns this head with addressees. */
     StoredHead to(List<Addressee> who) {
         return new StoredHead(queue, id, sentAt, terms, groups, who);
     }

@@ -4,12 +4,11 @@ import io.mpreg.api.Ulid;
 import java.util.Objects;
 
 /**
- * By what a message that is done is known when it comes again.
+ * A deduplication mark: a key that outlives its finished message.
  *
- * @param queue the number of its queue
- * @param key by what
- * @param id the message
- * @param until for how long, in milliseconds since 1970
+ * @param queue the queue number
+ * @param id the message id
+ * @param until the end of the window in milliseconds since 1970
  */
 public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
     public StoredMark {

@@ -7,9 +7,7 @@ import java.util.Optional;
 /**
  * A message as it is stored.
  *
- * @param head what keeps its place
- * @param content what it carries
- * @param replaced the copy that it is stored in place of: with this one there, that one is finished
+ * @param replaced the redriven dead letter, which counts as finished once this message is stored
  */
 public record StoredMessage(StoredHead head, MessageContent content, Optional<Replaced> replaced) {
     public StoredMessage {
@@ -18,12 +16,12 @@ public record StoredMessage(StoredHead head, MessageContent content, Optional<Re
         Objects.requireNonNull(replaced, "replaced");
     }
 
-    /** A message that is stored in place of none. */
+    /** Creates a message that replaces no dead letter. */
     public StoredMessage(StoredHead head, MessageContent content) {
         this(head, content, Optional.empty());
     }
 
-    /** The same with addressees. */
+    /** Returns this message with addressees. */
     public StoredMessage to(List<Addressee> who) {
         return new StoredMessage(head.to(who), content, replaced);
     }

@@ -7,14 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A queue as it is stored, without its messages.
+ * The stored definition of a queue.
  *
- * @param number what its messages refer to; never used again for another queue
- * @param name its name
- * @param settings its settings
- * @param paused whether deliveries are stopped
- * @param groups its consumer groups
- * @param bindings the patterns it is bound to
+ * @param number the number that its messages refer to; never reused for another queue
+ * @param paused true if deliveries are stopped
  */
 public record StoredQueue(
         int number,
@@ -34,8 +30,8 @@ public record StoredQueue(
     /**
      * A consumer group.
      *
-     * @param bit its place in {@link StoredHead#groups}, 0 to 63
-     * @param name its name; none as long as nobody has consumed
+     * @param bit the position in {@link StoredHead#groups}, 0 to 63
+     * @param name empty until the first consumer attaches
      */
     public record StoredGroup(int bit, Optional<String> name) {}
 }

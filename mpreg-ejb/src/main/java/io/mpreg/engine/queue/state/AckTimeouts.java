@@ -10,9 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deliveries that are not settled, by the time at which they count as failed. All get the same
- * time, so that they are a list in the order of delivery; only those that got more are sorted.
- * Guarded by the queue's lock.
+ * The deliveries in flight, ordered by acknowledgement deadline. All start with the same timeout,
+ * so a linked list suffices; only extended ones are sorted. Guarded by the queue's lock.
  */
 final class AckTimeouts {
 
@@ -64,7 +63,7 @@ final class AckTimeouts {
         delivery.after = null;
     }
 
-    /** Moves the end of a delivery. */
+    /** Changes the deadline of a delivery. */
     void extend(DeliveryState delivery, long deadline) {
         remove(delivery);
         delivery.extended = true;
@@ -73,7 +72,7 @@ final class AckTimeouts {
         size++;
     }
 
-    /** The deliveries whose time is up; they stay. */
+    /** Returns the overdue deliveries without removing them. */
     List<DeliveryState> due(long now) {
         List<DeliveryState> due = new ArrayList<>();
         for (DeliveryState d = first; d != null && d.deadline <= now; d = d.after) {
@@ -88,7 +87,7 @@ final class AckTimeouts {
         return due;
     }
 
-    /** The deliveries of that kind; they stay. */
+    /** Returns the matching deliveries without removing them. */
     List<DeliveryState> select(Predicate<DeliveryState> wanted) {
         List<DeliveryState> chosen = new ArrayList<>();
         forEach(

@@ -25,7 +25,7 @@ final class AwayCopies {
         }
     }
 
-    /** What waits for a consumer, in the order in which it began to. */
+    /** Returns the copies for a consumer in the order in which they began to wait. */
     List<Copy.Awaited> of(ConsumerName name) {
         return List.copyOf(byName.getOrDefault(name, Set.of()));
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The next entries behind a place, each message once, of all that it is shown. Guarded by the
- * queue's lock as long as it is shown some.
+ * Collects the first copies after a browse position, one per message. Filled under the queue's lock
+ * and read after it.
  */
 public final class BrowseSelection {
 
@@ -24,17 +24,17 @@ public final class BrowseSelection {
         this.byPriority = byPriority;
     }
 
-    /** The entries in their order. */
+    /** Returns the copies in browse order. */
     public Map<BrowsePosition, Copy> entries() {
         return entries;
     }
 
-    /** Whether there were no more. */
+    /** Returns whether no further message follows. */
     public boolean isComplete() {
         return all;
     }
 
-    /** Takes an copy that can be delivered; false if those behind it are not wanted either. */
+    /** Offers a copy that is not delayed; returns false if later ones cannot fit either. */
     boolean offer(Copy copy) {
         return offer(
                 new BrowsePosition(false, byPriority ? copy.terms.priority() : 0, copy.order),

@@ -1,20 +1,20 @@
 package io.mpreg.engine.queue.state;
 
-/** The ways in which a consumer goes. */
+/** The ways in which a consumer ends. */
 public enum ConsumerEnd {
-    /** It was closed: what its listener has got stays with it until it is settled. */
+    /** The consumer was closed. Its listener keeps its deliveries until they are settled. */
     CLOSED(false, true),
-    /** Its node stops: its listener may settle what it has got as long as the node waits for it. */
+    /** The node is stopping. The listener may settle its deliveries while the node waits. */
     STOPPED(true, true),
-    /** Its client is gone, or another one took its place: it will settle nothing. */
+    /** The client is gone or the consumer was replaced. It will settle nothing. */
     LOST(true, false),
-    /** Its queue was deleted. */
+    /** The queue was deleted. */
     DELETED(false, false);
 
-    /** Whether it may come back under its id, so that what is for it in particular waits. */
+    /** True if messages addressed to the consumer wait for it to come back. */
     final boolean mayReturn;
 
-    /** Whether it can still settle what its listener has got. */
+    /** True if the listener can still settle its deliveries. */
     final boolean settles;
 
     ConsumerEnd(boolean mayReturn, boolean settles) {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumers that share the messages of a queue. A queue nobody has consumed from yet has one
- * without a name, which the first consumer gives it. Guarded by the queue's lock.
+ * Consumers that share one copy of each message. A new queue has an unnamed group, which its first
+ * consumer names. Guarded by the queue's lock.
  */
 public final class ConsumerGroup {
 
@@ -16,12 +16,12 @@ public final class ConsumerGroup {
     final ReadyCopies ready;
     final List<ConsumerState> consumers = new ArrayList<>(1);
 
-    /** Those that could take something if there were something. */
+    /** The consumers that have credit and wait for a message. */
     final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
 
     @Nullable String name;
 
-    /** Since when nobody is there, in the queue's time. */
+    /** The monotonic time at which the last consumer left. */
     long emptySince;
 
     private int turn;
@@ -34,7 +34,7 @@ public final class ConsumerGroup {
         this.emptySince = now;
     }
 
-    /** One that waits for work, which it has now. */
+    /** Marks the next idle consumer as busy and returns it. */
     @Nullable ConsumerState nextIdle() {
         ConsumerState consumer = idle.pollFirst();
         if (consumer != null) {
@@ -44,9 +44,9 @@ public final class ConsumerGroup {
     }
 
     /**
-     * The next in turn that has room for a message that cannot wait.
+     * Returns the next consumer, round robin, that can take a FIRE_AND_FORGET message.
      *
-     * @param active how many of them take part at present
+     * @param active the number of active consumers
      */
     @Nullable ConsumerState nextForUrgent(int active) {
         for (int i = 0; i < active; i++) {

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumer groups of a queue, at least one. Guarded by the queue's lock, but for {@link
- * #mask()}.
+ * The consumer groups of a queue, at least one, and the rules for waking their consumers. Guarded
+ * by the queue's lock, except for {@link #mask()}.
  */
 public final class ConsumerGroups {
 
@@ -41,7 +41,7 @@ public final class ConsumerGroups {
         }
     }
 
-    /** Everyone who gets a message that is sent now, one bit each. */
+    /** Returns the current groups, one bit each. */
     public long mask() {
         return mask;
     }
@@ -71,7 +71,6 @@ public final class ConsumerGroups {
         mask &= ~(1L << group.bit);
     }
 
-    /** The groups as they are stored. */
     public List<StoredQueue.StoredGroup> stored() {
         return all.stream()
                 .map(g -> new StoredQueue.StoredGroup(g.bit, Optional.ofNullable(g.name)))
@@ -89,16 +88,11 @@ public final class ConsumerGroups {
         return bits & mask & ~finished;
     }
 
-    /** The group of that name, if there is one. */
     Optional<ConsumerGroup> find(String name) {
         return all.stream().filter(g -> name.equals(g.name)).findFirst();
     }
 
-    /**
-     * The group of that name, which is made if need be.
-     *
-     * @param queue for the message of the exception
-     */
+    /** Returns the named group, creating it if necessary. */
     public ConsumerGroup join(String name) {
         Optional<ConsumerGroup> known = find(name);
         if (known.isPresent()) {
@@ -118,15 +112,11 @@ public final class ConsumerGroups {
             }
         }
         throw MpregLimitException.of(
-                "queue '" + queue + "' has " + MAX_GROUPS + " consumer groups, which is the most",
+                "queue '" + queue + "' has " + MAX_GROUPS + " consumer groups, which is the limit",
                 MAX_GROUPS);
     }
 
-    /**
-     * Lets a consumer into a group, if it and those that are there can live with each other.
-     *
-     * @param queue for the message of the exception
-     */
+    /** Refuses a new consumer if it or an attached one is exclusive. */
     private void admit(ConsumerGroup group, boolean exclusive) {
         List<ConsumerState> there = group.consumers;
         if (!there.isEmpty() && (exclusive || there.get(0).exclusive)) {
@@ -140,12 +130,12 @@ public final class ConsumerGroups {
                             : "consumer '" + there.get(0).name.id() + "' is exclusive";
             throw MpregException.of(
                     ErrorCode.CONFLICT,
-                    "no consumer" + who + " is taken at queue '" + queue + "': " + why,
+                    "no consumer" + who + " can attach to queue '" + queue + "': " + why,
                     Map.of("queue", queue));
         }
     }
 
-    /** The groups that nobody has consumed for so long that they are given up, if others stay. */
+    /** Returns the groups that have had no consumer for the given time. One group always stays. */
     List<ConsumerGroup> abandoned(long now, long time) {
         List<ConsumerGroup> over = new ArrayList<>(0);
         for (ConsumerGroup group : all) {
@@ -158,7 +148,7 @@ public final class ConsumerGroups {
         return over;
     }
 
-    /** When the next group may have to be given up. */
+    /** Returns the earliest time at which a group may count as abandoned. */
     long nextEnd(long time) {
         long next = Deadlines.NEVER;
         for (ConsumerGroup group : all) {
@@ -169,20 +159,20 @@ public final class ConsumerGroups {
         return next;
     }
 
-    /** Whether a consumer takes part in its group at present. */
+    /** Returns whether the single-active rule lets a consumer take the group's copies. */
     boolean isActive(ConsumerState consumer) {
         return !singleActive
                 || !consumer.group.consumers.isEmpty()
                         && consumer.group.consumers.get(0) == consumer;
     }
 
-    /** The next consumer in turn that has room for a message that cannot wait. */
+    /** Returns the next active consumer that can take a FIRE_AND_FORGET message. */
     @Nullable ConsumerState nextForUrgent(ConsumerGroup group) {
         int there = group.consumers.size();
         return paused ? null : group.nextForUrgent(singleActive ? Math.min(1, there) : there);
     }
 
-    /** A consumer has nothing to do. */
+    /** Makes a consumer wait for a message or for credit. */
     void suspend(ConsumerState consumer) {
         if (consumer.gone) {
             return;
@@ -197,7 +187,7 @@ public final class ConsumerGroups {
         }
     }
 
-    /** A consumer may have settled something. */
+    /** Resumes a stalled consumer if it has credit again. */
     void credited(ConsumerState consumer) {
         if (consumer.activity != ConsumerState.Activity.STALLED || consumer.credit() <= 0) {
             return;
@@ -212,7 +202,7 @@ public final class ConsumerGroups {
         }
     }
 
-    /** Wakes that consumer, if it only waits for something to do. */
+    /** Wakes a consumer if it is idle. */
     void wake(ConsumerState consumer) {
         if (consumer.activity == ConsumerState.Activity.IDLE) {
             consumer.group.idle.remove(consumer);
@@ -221,7 +211,7 @@ public final class ConsumerGroups {
         }
     }
 
-    /** Wakes a consumer that has something to do although it may have no more to settle. */
+    /** Wakes a stalled consumer for a message that needs no credit. */
     void wakeStalled(ConsumerState consumer) {
         if (consumer.activity == ConsumerState.Activity.STALLED) {
             consumer.activity = ConsumerState.Activity.BUSY;

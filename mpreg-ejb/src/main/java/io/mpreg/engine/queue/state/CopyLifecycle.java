@@ -198,7 +198,6 @@ final class CopyLifecycle {
         return index;
     }
 
-    @SuppressWarnings("EnumOrdinal") // The index is never stored.
     private static int cell(State state, Event event) {
         return state.ordinal() * EVENTS + event.ordinal();
     }
@@ -277,7 +276,6 @@ final class CopyLifecycle {
         if (keepsDead) {
             fire(copy, GIVE_UP, cause);
         } else {
-            counters.dropped++;
             fire(copy, DISCARD);
         }
     }
@@ -394,7 +392,6 @@ final class CopyLifecycle {
     private void keepDead(Copy copy, DeadLetterCause cause) {
         DeadLetters.Dead evicted = dead.add(copy, cause);
         if (evicted != null) {
-            counters.dropped++;
             fire(evicted.copy(), DISCARD);
         }
     }

@@ -4,8 +4,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries in the order of delivery, in one array. New ones come at the end and leave at the
- * beginning; those that come back go to their old place, which is near the beginning.
+ * A ring buffer of copies in delivery order. New copies join at the tail; returned ones go to their
+ * old position, which is near the head.
  */
 final class CopyRing {
 
@@ -52,7 +52,7 @@ final class CopyRing {
         return copy;
     }
 
-    /** Shows the entries in order, until the sink has enough. */
+    /** Visits the copies in order until the sink returns false. */
     boolean forEach(Predicate<Copy> sink) {
         for (int i = 0; i < size; i++) {
             Copy copy = slots[index(i)];
@@ -63,7 +63,7 @@ final class CopyRing {
         return true;
     }
 
-    /** Shows the entries behind those of an order, until the sink has enough. */
+    /** Visits the copies after an order number until the sink returns false. */
     void after(long order, Predicate<Copy> sink) {
         for (int i = place(order); i < size; i++) {
             Copy copy = slots[index(i)];
@@ -73,7 +73,9 @@ final class CopyRing {
         }
     }
 
-    /* How many entries come before one of that order. */
+    /*
+     * Returns the insertion index for an order number.
+     */
     private int place(long order) {
         if (size == 0 || orderAt(size - 1) <= order) {
             return size;

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is due later: messages that are delayed, and the ends of those that expire. Guarded by the
- * queue's lock.
+ * The pending delays, backoffs and expiries of a queue, in one heap. Obsolete items are removed
+ * lazily. Guarded by the queue's lock.
  */
 final class CopySchedule {
 
@@ -19,7 +19,7 @@ final class CopySchedule {
     private int delayed;
     private int stale;
 
-    /** When the next thing is due. */
+    /** Returns the earliest due time. */
     long next() {
         Due first = dues.peek();
         return first == null ? Deadlines.NEVER : first.at;
@@ -38,13 +38,13 @@ final class CopySchedule {
         dues.add(new Due(due, count++, copy, true));
     }
 
-    /** Notes that a delayed copy has left before it was due. */
+    /** Records that a delayed copy has ended before it was due. */
     void delayCancelled() {
         delayed--;
         stale();
     }
 
-    /** Notes that an copy whose end is here is gone. */
+    /** Counts an obsolete item, and compacts the heap if there are many. */
     void stale() {
         stale++;
         if (stale > COMPACT_FROM && stale > dues.size() / 2) {
@@ -55,7 +55,7 @@ final class CopySchedule {
         }
     }
 
-    /** Takes out the earliest thing that is due by now, if there is one. */
+    /** Removes and returns the earliest item that is due, if any. */
     @Nullable Due poll(long now) {
         Due first;
         while ((first = dues.peek()) != null && first.at <= now) {
@@ -69,7 +69,7 @@ final class CopySchedule {
         return null;
     }
 
-    /** Everything that is delayed, in no order. */
+    /** Visits the delayed copies, unsorted. */
     void forEachDelayed(Consumer<Copy> sink) {
         for (Due due : dues) {
             if (!due.end && due.matters()) {
@@ -78,7 +78,7 @@ final class CopySchedule {
         }
     }
 
-    /** Shows everything that is delayed with when it is due, in no order. */
+    /** Visits the delayed copies with their due times, unsorted. */
     void forEachDelay(Consumer<Due> sink) {
         for (Due due : dues) {
             if (!due.end && due.matters()) {
@@ -87,18 +87,18 @@ final class CopySchedule {
         }
     }
 
-    /** Everything that is delayed, the earliest first. */
+    /** Returns the delayed copies, earliest first. */
     List<Copy> allDelayed() {
         return dues.stream().filter(d -> !d.end && d.matters()).sorted().map(d -> d.copy).toList();
     }
 
-    /** Something that is due. */
+    /** One scheduled item. */
     static final class Due implements Comparable<Due> {
         final long at;
         final long number;
         final Copy copy;
 
-        /** Whether it is the end of the copy rather than of its delay. */
+        /** True for an expiry, false for the end of a delay. */
         final boolean end;
 
         Due(long at, long number, Copy copy, boolean end) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a queue that could not be delivered. Guarded by the queue's lock. */
+/** The dead letters of a queue. Guarded by the queue's lock. */
 public final class DeadLetters {
 
     private final Map<Key, Dead> letters = new LinkedHashMap<>(0);
@@ -20,11 +20,7 @@ public final class DeadLetters {
         this.limit = limit;
     }
 
-    /**
-     * Keeps one more.
-     *
-     * @return the oldest one, which has to go for it
-     */
+    /** Adds a dead letter, and returns the oldest one if the limit evicts it. */
     @Nullable Dead add(Copy copy, DeadLetterCause cause) {
         Dead dead = new Dead(copy, cause, numbers++);
         letters.put(Key.of(copy), dead);
@@ -36,17 +32,17 @@ public final class DeadLetters {
         return oldest;
     }
 
-    /** Lets go of one; false if it is not here any more. */
+    /** Removes a dead letter; returns false if it is already gone. */
     public boolean remove(Dead dead) {
         return letters.remove(Key.of(dead.copy), dead);
     }
 
-    /** Puts one back that was removed. */
+    /** Puts a dead letter back after a failed redrive. */
     public void restore(Dead dead) {
         letters.put(Key.of(dead.copy), dead);
     }
 
-    /** The next ones of that kind behind a number, in their order. */
+    /** Returns the matching dead letters after a number, in order. */
     public List<Dead> after(long number, Predicate<Dead> wanted, int limit) {
         return letters.values().stream()
                 .filter(dead -> dead.number > number && wanted.test(dead))
@@ -69,9 +65,9 @@ public final class DeadLetters {
     }
 
     /**
-     * One of them.
+     * A dead letter.
      *
-     * @param number its place in the order in which they died
+     * @param number its position in the order of arrival
      */
     public record Dead(Copy copy, DeadLetterCause cause, long number) {}
 

@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what a queue has taken, to know it when it comes again. Guarded by the queue's lock.
+ * The deduplication keys of a queue. Guarded by the queue's lock.
  *
- * <p>At most {@link #MAX_KEYS} are remembered beyond those that are in the queue; the oldest are
- * forgotten first.
+ * <p>The keys of an EXACTLY_ONCE message are pinned while it is in the queue. Other keys last for
+ * the window; beyond {@link #MAX_KEYS} of them the oldest go first.
  */
 public final class Deduplication {
 
@@ -36,7 +36,7 @@ public final class Deduplication {
     private final Map<DedupeKey, Mark> recent = new LinkedHashMap<>(0);
     private final Map<DedupeKey, FirstSend> pinned = new HashMap<>(0);
 
-    /** The fingerprints that are remembered, by the ids of the messages: no copy has its own. */
+    /** The fingerprints by message id, since a copy has no field for one. */
     private final Map<Ulid, DedupeKey> prints = new HashMap<>(0);
 
     Deduplication(QueueSettings settings) {
@@ -44,7 +44,7 @@ public final class Deduplication {
         this.window = Deadlines.millis(settings.dedupeWindow());
     }
 
-    /** By what a message is known; more than one key if it is known by each of them. */
+    /** Returns the keys of a message. A match on any of them makes it a duplicate. */
     public List<DedupeKey> keys(DeliveryTerms terms, Ulid id, MessageContent content) {
         if (dedupe == Dedupe.FINGERPRINT) {
             return keys(terms, id, ContentFingerprint.of(content));
@@ -70,14 +70,14 @@ public final class Deduplication {
         return keys;
     }
 
-    /** The keys by which a message is known as long as it is in the queue, however long that is. */
+    /** Returns the keys that are pinned while the message is in the queue. */
     public List<DedupeKey> lasting(DeliveryTerms terms, Ulid id) {
         return terms.guarantee() == Guarantee.EXACTLY_ONCE
                 ? keys(terms, id, (DedupeKey) null)
                 : List.of();
     }
 
-    /** The send that brought one of these first, if it is remembered. */
+    /** Returns the earlier send with one of the keys, if any. */
     public @Nullable FirstSend find(List<DedupeKey> keys, long now) {
         forget(now);
         for (DedupeKey key : keys) {
@@ -94,13 +94,12 @@ public final class Deduplication {
     }
 
     /**
-     * Remembers a send.
+     * Registers the keys of a send for the window.
      *
-     * @param keys by what; for the window
-     * @param lasting those of them that last until the message is released
+     * @param lasting the subset to pin until the message is released
      */
     public void add(List<DedupeKey> keys, List<DedupeKey> lasting, FirstSend first, long now) {
-        // Another message may have one of them meanwhile where this one was a dead letter.
+        // Another message may have taken a key while this one was a dead letter.
         lasting.forEach(key -> pinned.putIfAbsent(key, first));
         for (DedupeKey key : keys) {
             if (!lasting.contains(key)) {
@@ -109,7 +108,7 @@ public final class Deduplication {
         }
     }
 
-    /** Remembers it until then. */
+    /** Registers a key until a monotonic time, at most for the window. */
     public void add(DedupeKey key, FirstSend first, long until, long now) {
         Mark before = recent.remove(key);
         if (before != null) {
@@ -122,7 +121,7 @@ public final class Deduplication {
         forget(now);
     }
 
-    /** Remembers a message that was acknowledged for the window from now on. */
+    /** Unpins the keys of an acknowledged message and starts their window. */
     void release(DeliveryTerms terms, Ulid id, long now) {
         for (DedupeKey key : lasting(terms, id)) {
             if (unpin(key, id)) {
@@ -131,7 +130,7 @@ public final class Deduplication {
         }
     }
 
-    /** Does not remember a message any more that has left without having been acknowledged. */
+    /** Unpins the keys of a message that has ended without an acknowledgement. */
     void remove(DeliveryTerms terms, Ulid id) {
         lasting(terms, id).forEach(key -> unpin(key, id));
     }
@@ -141,7 +140,7 @@ public final class Deduplication {
         return held != null && held.id().equals(id) && pinned.remove(key, held);
     }
 
-    /** Does not remember a send any more. */
+    /** Removes the keys of a failed send. */
     public void remove(List<DedupeKey> keys, FirstSend first) {
         for (DedupeKey key : keys) {
             unpin(key, first.id());
@@ -154,11 +153,11 @@ public final class Deduplication {
     }
 
     /**
-     * What has to be stored so that a message that is done is known after a restart.
+     * Returns the marks that keep the keys of a finished message across a restart.
      *
-     * @param queue the number of the queue
-     * @param now the time in queues
-     * @param millis the same time since 1970
+     * @param queue the queue number
+     * @param now the monotonic time
+     * @param millis the same moment in milliseconds since 1970
      */
     List<StoredMark> marks(int queue, Copy copy, long now, long millis) {
         if (dedupe == Dedupe.OFF && copy.terms.guarantee() != Guarantee.EXACTLY_ONCE) {

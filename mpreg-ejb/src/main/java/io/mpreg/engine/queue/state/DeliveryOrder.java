@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Entries that can be delivered, in the order of the queue's type. */
+/** The deliverable copies, in the order of the queue's type. */
 abstract sealed class DeliveryOrder {
 
     static DeliveryOrder of(boolean byPriority) {
@@ -16,16 +16,16 @@ abstract sealed class DeliveryOrder {
 
     abstract void insert(Copy copy);
 
-    /** The first one, which leaves. */
+    /** Removes and returns the first copy. */
     abstract @Nullable Copy poll();
 
-    /** Shows them in the order of delivery, the gone ones as well, until the sink has enough. */
+    /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
 
-    /** Shows those behind a place in the order of delivery, until the sink has enough. */
+    /** Visits the copies after a position until the sink returns false. */
     abstract void after(BrowsePosition place, Predicate<Copy> sink);
 
-    /** In the order of their arrival. */
+    /** First in, first out. */
     private static final class ByOrder extends DeliveryOrder {
         private final CopyRing ring = new CopyRing();
 

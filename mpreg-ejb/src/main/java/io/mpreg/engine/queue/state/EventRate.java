@@ -2,7 +2,10 @@ package io.mpreg.engine.queue.state;
 
 import java.util.Arrays;
 
-/** How often something happens, over the last ten full seconds. Guarded by the queue's lock. */
+/**
+ * The rate of an event over the last ten full seconds. Times are monotonic milliseconds. Guarded by
+ * the queue's lock.
+ */
 final class EventRate {
 
     private static final int SECONDS = 10;
@@ -14,14 +17,10 @@ final class EventRate {
     private int slot;
     private final long began;
 
-    /**
-     * @param now the time in queues, in milliseconds
-     */
     EventRate(long now) {
         began = now;
     }
 
-    /** It happened. */
     void count(long now) {
         if (Math.floorDiv(now, MILLIS) != second) {
             turn(Math.floorDiv(now, MILLIS));
@@ -29,7 +28,7 @@ final class EventRate {
         counts[slot]++;
     }
 
-    /** Times per second; over the time since the beginning while that is shorter. */
+    /** Returns the rate; during the first ten seconds, the rate since the start. */
     double perSecond(long now) {
         turn(Math.floorDiv(now, MILLIS));
         long sum = -counts[slot];

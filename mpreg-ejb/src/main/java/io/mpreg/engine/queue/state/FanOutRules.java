@@ -56,7 +56,7 @@ final class FanOutRules {
             if (consumer.idKind != ConsumerIdKind.NONE) {
                 Addressee addressee =
                         new Addressee(consumer.name, consumer.idKind == ConsumerIdKind.NAME);
-                // Two consumers with one name could not be told apart when one comes back.
+                // Two consumers with one name could not be callbacks apart when one comes back.
                 attached.merge(
                         consumer.name, Optional.of(addressee), (one, other) -> Optional.empty());
             }

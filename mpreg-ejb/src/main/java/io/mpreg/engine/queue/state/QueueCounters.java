@@ -3,7 +3,10 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.queue.QueueStats;
 import org.HdrHistogram.Histogram;
 
-/** What a queue has done since its node started. Guarded by the queue's lock. */
+/**
+ * The statistics of a queue since its node started. {@code now} is in monotonic milliseconds.
+ * Guarded by the queue's lock.
+ */
 final class QueueCounters {
 
     private static final int DIGITS = 2;
@@ -18,19 +21,13 @@ final class QueueCounters {
     long requeued;
     long deadLettered;
 
-    /** Messages that were given up and not kept. */
-    long dropped;
-
     final EventRate sending;
     final EventRate delivering;
     final EventRate acknowledging;
 
-    /** How long consumers worked on what they acknowledged, in microseconds; grows as needed. */
+    /** The processing times of acknowledged deliveries in microseconds; grows as needed. */
     private final Histogram processing = new Histogram(DIGITS);
 
-    /**
-     * @param now the time in queues, in milliseconds
-     */
     QueueCounters(long now) {
         sending = new EventRate(now);
         delivering = new EventRate(now);
@@ -80,7 +77,6 @@ final class QueueCounters {
                 processingMs(99));
     }
 
-    /** A percentile of the time that consumers worked on what they acknowledged, in ms. */
     double processingMs(double percentile) {
         return processing.getValueAtPercentile(percentile) / MICROS_PER_MILLI;
     }

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What has to be done without the queue's lock after something was done under it. */
+/**
+ * The effects of one step, to be carried out after the lock: store writes in order, events, the
+ * next tick and wake-ups. The first write and the first wake-up have their own fields, so most
+ * steps allocate no list.
+ */
 public final class QueueEffects {
 
     /** The effects of a step that has none; never changed. */
@@ -50,7 +54,7 @@ public final class QueueEffects {
         return nextTick;
     }
 
-    /** Deliveries that did not end well. */
+    /** Returns the failed and returned deliveries to report. */
     public List<FailedDelivery> failures() {
         return failures == null ? List.of() : failures;
     }
@@ -61,11 +65,10 @@ public final class QueueEffects {
     }
 
     /**
-     * A delivery that did not end well.
+     * A delivery that ended without an acknowledgement.
      *
-     * @param error why it failed; empty if it was only returned
-     * @param cause set if the message is a dead letter now
-     * @param place the place of its event, before those of whatever the message does next
+     * @param error the error text; empty if the delivery was only returned
+     * @param cause present if the copy has failed for good
      */
     public record FailedDelivery(
             DeliveryState delivery, Optional<String> error, Optional<DeadLetterCause> cause) {}
@@ -79,12 +82,12 @@ public final class QueueEffects {
         }
     }
 
-    /** A group is done with a message. */
+    /** Records that a group is done with a message. */
     void finish(long ref, int group) {
         add((store, level, progress) -> store.finish(ref, group, level, progress));
     }
 
-    /** Everyone is done with a message. */
+    /** Removes a message from the store and keeps its deduplication marks. */
     void finish(long ref, List<StoredMark> marks) {
         add((store, level, progress) -> store.finish(ref, marks, level, progress));
     }
@@ -93,7 +96,7 @@ public final class QueueEffects {
         add((store, level, progress) -> store.acknowledged(ref, receiver, level, progress));
     }
 
-    /** Somebody is not an addressee of a message any more. */
+    /** Records that a consumer is no longer an addressee of a message. */
     void left(long ref, ConsumerName receiver) {
         add((store, level, progress) -> store.left(ref, receiver, level, progress));
     }
@@ -112,9 +115,9 @@ public final class QueueEffects {
     }
 
     /**
-     * Tells the store.
+     * Passes the writes to the store.
      *
-     * @param progress learns when the last change is as safe as the level says
+     * @param progress notified when the last write has reached the level
      */
     public void writeTo(QueueStore store, Durability level, QueueStore.Progress progress) {
         if (change == null) {
@@ -150,7 +153,7 @@ public final class QueueEffects {
         }
     }
 
-    /** Something that the store has to be told. */
+    /** One store write. */
     @FunctionalInterface
     private interface Change {
         void writeTo(QueueStore store, Durability level, QueueStore.Progress progress);

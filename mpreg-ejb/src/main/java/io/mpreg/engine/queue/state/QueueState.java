@@ -173,7 +173,6 @@ public final class QueueState {
     /** Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now. */
     public void acceptUrgent(StoredMessage message) {
         counters.sent(step.now());
-        boolean reached = false;
         for (ConsumerGroup group : groups.all()) {
             ConsumerState consumer = groups.nextForUrgent(group);
             if (consumer != null) {
@@ -183,10 +182,8 @@ public final class QueueState {
                 capacity.memory().addUrgent(delivery.heapBytes());
                 groups.wake(consumer);
                 groups.wakeStalled(consumer);
-                reached = true;
             }
         }
-        counters.dropped += reached ? 0 : 1;
     }
 
     private void add(
@@ -275,8 +272,8 @@ public final class QueueState {
         consumer.mayReturn = end.mayReturn;
         groups.detach(consumer);
         giveBackAll(consumer, delivery -> !end.settles || delivery.handedAt() < 0);
-        while (pollUrgent(consumer) != null) {
-            counters.dropped++;
+        while (!consumer.urgent.isEmpty()) {
+            pollUrgent(consumer);
         }
         fanOut.detached(consumer);
         if (consumer.group.consumers.isEmpty()) {

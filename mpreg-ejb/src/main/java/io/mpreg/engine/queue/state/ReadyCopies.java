@@ -11,15 +11,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies that wait for the consumers of a group, or for one consumer. Of each ordering key only the
- * first can be delivered; the others wait until it is done. Guarded by the queue's lock.
+ * The ready copies of a group or of one consumer. Only the first copy of each ordering key is
+ * deliverable; the others wait until it has ended. Guarded by the queue's lock.
  */
 final class ReadyCopies {
 
     private final DeliveryOrder ready;
     private final Map<String, KeyQueue> byKey = new LinkedHashMap<>(0);
 
-    /** How many in {@link #ready} still wait; the others are left there until they come up. */
+    /**
+     * The number of live copies in {@link #ready}. Ended copies stay there until they reach the
+     * head.
+     */
     private int deliverable;
 
     private int behind;
@@ -28,17 +31,15 @@ final class ReadyCopies {
         ready = DeliveryOrder.of(byPriority);
     }
 
-    /** How many wait. */
     int size() {
         return deliverable + behind;
     }
 
-    /** How many could be delivered now. */
     int deliverable() {
         return deliverable;
     }
 
-    /** Takes in a copy that was not here before. */
+    /** Adds a copy for the first time. */
     void add(Copy copy) {
         if (copy.terms.orderingKey().isPresent()) {
             String key = copy.terms.orderingKey().get();
@@ -53,12 +54,12 @@ final class ReadyCopies {
         insert(copy);
     }
 
-    /** Takes back a copy that was taken, or was put off after that. */
+    /** Adds a copy that was taken earlier and still holds its ordering key. */
     void putBack(Copy copy) {
         insert(copy);
     }
 
-    /** The next copy to be delivered, which leaves the line but keeps its ordering key. */
+    /** Removes and returns the next deliverable copy, which keeps its ordering key. */
     @Nullable Copy take() {
         while (deliverable > 0) {
             Copy copy = ready.poll();
@@ -74,9 +75,9 @@ final class ReadyCopies {
     }
 
     /**
-     * Lets go of a copy for good: it has been marked as not waiting before.
+     * Removes a copy that has ended, and passes its ordering key on.
      *
-     * @param waited whether it waited here
+     * @param waited true if the copy was still queued here
      */
     void leave(Copy copy, boolean waited) {
         if (copy.terms.orderingKey().isEmpty()) {
@@ -102,7 +103,7 @@ final class ReadyCopies {
         byKey.remove(key);
     }
 
-    /** Shows all that wait, the ones that can be delivered first, until the sink has enough. */
+    /** Visits the copies, deliverable ones first, until the sink returns false. */
     void forEach(Predicate<Copy> sink) {
         Predicate<Copy> waiting = e -> e.state != Copy.State.READY || sink.test(e);
         if (ready.forEach(waiting)) {
@@ -117,10 +118,10 @@ final class ReadyCopies {
     }
 
     /**
-     * Shows those that wait behind a place.
+     * Visits the copies after a position.
      *
-     * @param sink gets those that can be delivered, in their order, until it has enough
-     * @param behind gets those behind another of their ordering key, in no order
+     * @param sink gets the deliverable copies in order until it returns false
+     * @param behind gets all copies that wait for their ordering key, unsorted
      */
     void after(BrowsePosition place, Predicate<Copy> sink, Consumer<Copy> behind) {
         ready.after(place, e -> e.state != Copy.State.READY || sink.test(e));
@@ -133,7 +134,7 @@ final class ReadyCopies {
         }
     }
 
-    /** All that wait, the ones that can be delivered first. */
+    /** Returns a new list of the copies, deliverable ones first. */
     List<Copy> all() {
         List<Copy> all = new ArrayList<>(size());
         forEach(all::add);

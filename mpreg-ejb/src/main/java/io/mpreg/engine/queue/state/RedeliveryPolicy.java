@@ -4,16 +4,12 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
-/**
- * How often a message is delivered again, and when.
- *
- * <p><b>Threads.</b> Safe for use by any number of threads.
- */
+/** The limit of attempts and the backoff between them. Immutable. */
 final class RedeliveryPolicy {
 
     private static final double JITTER = 0.2;
 
-    /** Where doubling has long passed any permitted pause. */
+    /** Enough doublings to exceed any permitted pause. */
     private static final int MAX_DOUBLINGS = 40;
 
     private final long maxBackoff;
@@ -24,14 +20,14 @@ final class RedeliveryPolicy {
         this.maxBackoff = Deadlines.millis(maxBackoff);
     }
 
-    /** Whether there is no delivery after that many failed ones. */
+    /** Returns whether this number of failures uses up the attempts. */
     boolean isExhausted(int failed) {
         return failed > settings.maxRetries();
     }
 
     /**
-     * The pause after that many failed deliveries, in milliseconds: it doubles from the queue's
-     * backoff, and varies so that what failed together parts.
+     * Returns the pause in milliseconds. It doubles with each failure, and jitter from the delivery
+     * number separates copies that failed together.
      */
     long pause(int failed, long delivery) {
         long first = settings.backoff().toMillis();
@@ -43,7 +39,7 @@ final class RedeliveryPolicy {
         return (long) (Math.min(pause, max) * (1 + JITTER * fraction(delivery)));
     }
 
-    /** Why a message is a dead letter whose last permitted delivery failed. */
+    /** Returns the dead-letter reason for a copy whose last attempt has failed. */
     String exhausted(String error) {
         return "not processed in " + (settings.maxRetries() + 1L) + " deliveries: " + error;
     }

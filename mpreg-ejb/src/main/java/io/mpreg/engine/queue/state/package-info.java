@@ -1,4 +1,7 @@
-/** Queues. */
+/**
+ * The deterministic state machine of one queue, without locks, clocks or I/O. The package {@code
+ * live} runs it. Start at {@link io.mpreg.engine.queue.state.CopyLifecycle}.
+ */
 @NullMarked
 package io.mpreg.engine.queue.state;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Lets a caller wait until something is written. */
+/** A journal write that a caller can block on. */
 final class AwaitedWrite implements AppendListener, Progress {
 
     private static final long TIMEOUT_MS = 60_000;
@@ -39,7 +39,7 @@ final class AwaitedWrite implements AppendListener, Progress {
         outcome.completeExceptionally(reason);
     }
 
-    /** Returns when it is written; an interrupt does not end the wait. */
+    /** Waits for the write. An interrupt does not end the wait. */
     void await() {
         boolean interrupted = false;
         try {

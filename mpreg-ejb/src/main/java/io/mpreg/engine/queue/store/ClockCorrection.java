@@ -4,28 +4,27 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.StoredHead;
 
 /**
- * The time that has passed for messages since they were sent, where the clock was set back before a
- * restart: their delay or life would grow by that. They get what was left of it when the journal
- * was last written.
+ * Corrects recovered times if the wall clock was set back before a restart, which would lengthen
+ * delays and lifetimes. Messages keep the time that remained at the journal's last write.
  *
- * <p>Messages that were sent after the clock was set back are right as they are. They are known by
- * their ids, which go on from the time before.
+ * <p>Messages sent after the clock was set back need no correction. Their ids reveal them, because
+ * ids continue from the earlier time.
  *
- * @param latest when the journal was last written, in milliseconds since 1970
- * @param now the present time
+ * @param latest the time of the journal's last write in milliseconds since 1970
+ * @param now the current time
  */
 record ClockCorrection(long latest, long now) {
 
-    /** By how much an id is ahead of the clock at least where that was set back before. */
+    /** An id this far ahead of its send time shows that the clock was already set back. */
     private static final long SET_BACK = 1_000;
 
-    /** A message with its times as the present clock would have had them. */
+    /** Returns the head with its times converted to the current clock. */
     StoredHead seenNow(StoredHead head) {
         if (latest <= now) {
             return head;
         }
         boolean before = head.id().millis() - head.sentAt() < SET_BACK;
-        // One from the future was sent before, whatever id its sender gave it.
+        // A message from the future predates the change, whatever id its sender gave it.
         long back = Math.max(before ? latest - now : 0, head.sentAt() - now);
         return back <= 0 ? head : earlier(head, back);
     }

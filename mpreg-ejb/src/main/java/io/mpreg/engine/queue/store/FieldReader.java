@@ -47,10 +47,10 @@ final class FieldReader {
         return new String(utf8, StandardCharsets.UTF_8);
     }
 
-    /** A text, which is one of some mostly. */
-    String text(String[] mostly) {
+    /** Reads a text, without allocating if it is one of the given ones. */
+    String text(String[] common) {
         int length = (int) number();
-        for (String one : mostly) {
+        for (String one : common) {
             if (one.length() == length && isNext(one)) {
                 bytes.position(bytes.position() + length);
                 return one;
@@ -59,7 +59,9 @@ final class FieldReader {
         return text(length);
     }
 
-    /* Whether a text of ASCII comes next. */
+    /*
+     * Returns whether this ASCII text comes next.
+     */
     private boolean isNext(String one) {
         int at = bytes.position();
         for (int i = 0; i < one.length(); i++) {

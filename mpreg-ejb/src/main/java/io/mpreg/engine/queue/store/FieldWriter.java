@@ -16,7 +16,7 @@ final class FieldWriter {
         return this;
     }
 
-    /** A number that is mostly small; 1 to 10 bytes. */
+    /** Writes a zigzag varint of 1 to 10 bytes. */
     FieldWriter number(long value) {
         room(10);
         long rest = value << 1 ^ value >> 63;

@@ -32,15 +32,13 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues in a journal of their own: a record for each queue, one for each message, one for what
- * became of a message's copies where that is not simply that it is done, and some for by what
- * messages that are done are known when they come again.
+ * Stores queues in their own journal. There are four record types: queue definitions, messages, the
+ * states of an unfinished message's copies, and deduplication marks.
  *
- * <p>A message is done when its record is released. What a queue of durability {@link
- * Durability#MEMORY} holds is written as well, to free the heap, but nobody waits for it and it is
- * gone with the process.
+ * <p>Releasing a message's record finishes it. Messages of a {@link Durability#MEMORY} queue are
+ * written too, to free the heap, but the send does not wait and a restart discards them.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class JournalStore implements QueueStore {
 
@@ -56,12 +54,12 @@ public final class JournalStore implements QueueStore {
     private final MovedRecords moves = new MovedRecords();
     private final Map<Integer, Long> definitions = new HashMap<>();
     private @Nullable OpenJournal work;
-    private Consumer<Runnable> batchCallbacksWith = Runnable::run;
+    private Consumer<Runnable> callbackWrapper = Runnable::run;
 
     /**
-     * A store over the journal in a folder, which {@link #recover} opens.
+     * Creates a store; {@link #recover} opens its journal.
      *
-     * @param folder no other store may use it
+     * @param folder a folder that no other store uses
      */
     public JournalStore(Path folder, JournalSettings settings, Platform platform) {
         this(
@@ -71,8 +69,8 @@ public final class JournalStore implements QueueStore {
     }
 
     /**
-     * The same of a node whose ids go on where they were before the restart, also if the clock was
-     * set back.
+     * Creates a store that also makes the node's ids continue after a restart, even if the clock
+     * was set back.
      */
     public JournalStore(Path folder, JournalSettings settings, Platform platform, UlidSource ids) {
         this(
@@ -83,7 +81,7 @@ public final class JournalStore implements QueueStore {
                 ids::startAfter);
     }
 
-    /** A store over a journal that somebody else opens. */
+    /** Creates a store whose journal comes from an opener. */
     public JournalStore(Opener opener, Platform platform) {
         this(opener, platform, time -> {});
     }
@@ -98,25 +96,25 @@ public final class JournalStore implements QueueStore {
     @FunctionalInterface
     public interface Opener {
 
-        /** Opens it, and presents its records. */
+        /** Opens the journal and replays its records. */
         Journal open(ReplayListener replay, Relocation relocation);
     }
 
-    /** The journal at this moment; empty before it was opened. */
+    /** Returns the journal's status; empty before it is open. */
     public Optional<JournalStatus> status() {
         return Optional.ofNullable(work).map(open -> open.journal.status());
     }
 
     @Override
     public void batchCallbacksWith(Consumer<Runnable> turn) {
-        batchCallbacksWith = turn;
+        callbackWrapper = turn;
     }
 
     @Override
     public void recover(Recovery recovery) {
         QueueReplay replayed = new QueueReplay();
         Journal journal = opener.open(replayed, moves::put);
-        journal.notifyWithin(batchCallbacksWith);
+        journal.notifyWithin(callbackWrapper);
         work = new OpenJournal(journal, moves, platform);
         long before = replayed.latest(journal.latest());
         latest.accept(before);
@@ -179,8 +177,8 @@ public final class JournalStore implements QueueStore {
             return;
         }
         byte[] body = message.content().payload().bytes();
-        AppendCallback told = new AppendCallback(level, progress);
-        work().journal.appendAndDrive(MESSAGE, header(message), body, safe(level), told);
+        AppendCallback callback = new AppendCallback(level, progress);
+        work().journal.appendAndDrive(MESSAGE, header(message), body, safe(level), callback);
     }
 
     private byte[] header(StoredMessage message) {
@@ -217,7 +215,9 @@ public final class JournalStore implements QueueStore {
         work().journal.readTogether(positions, count, (i, entry) -> into[i] = contentOrNull(entry));
     }
 
-    /* What cannot be understood is told to who asks for it alone. */
+    /*
+     * A malformed record is reported when it is read alone.
+     */
     private static @Nullable MessageContent contentOrNull(JournalRecord entry) {
         try {
             return MessageRecord.content(entry.header(), entry.body());
@@ -285,7 +285,7 @@ public final class JournalStore implements QueueStore {
         return Objects.requireNonNull(work, "the store was not recovered");
     }
 
-    /** What an open journal is worked with. */
+    /** The open journal and its writers. */
     static final class OpenJournal {
         final Journal journal;
         final StateWriter states;
@@ -303,12 +303,12 @@ public final class JournalStore implements QueueStore {
             this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, platform);
         }
 
-        /** Releases a record, and another one where it is not 0. */
+        /** Releases a record, and {@code another} unless that is 0. */
         void release(long position, long another, Durability level, Progress progress) {
             release(position, another, List.of(), level, progress);
         }
 
-        /** The same, with marks in place of what is released. */
+        /** Releases the records and stores deduplication marks in their place. */
         void release(
                 long position,
                 long another,
@@ -328,7 +328,7 @@ public final class JournalStore implements QueueStore {
         }
     }
 
-    /** Passes on what became of an append. */
+    /** Forwards the result of an append. */
     static final class AppendCallback implements AppendListener {
         private final Durability level;
         private final Progress progress;

@@ -7,10 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** By what messages that are done are known, many in a record. */
+/** The record format for a batch of deduplication marks. */
 final class MarkRecord {
 
-    /** A record is not made longer than this, but for its last mark. */
+    /** Only the last mark of a record may go beyond this size. */
     static final int TARGET_BYTES = 8 << 10;
 
     private static final int VERSION = 1;
@@ -18,7 +18,7 @@ final class MarkRecord {
 
     private MarkRecord() {}
 
-    /** As many records as it takes. */
+    /** Encodes the marks in as many records as needed. */
     static List<byte[]> write(List<StoredMark> marks) {
         List<byte[]> records = new ArrayList<>(1);
         FieldWriter out = new FieldWriter().bits8(VERSION);

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * By what messages that are done are known for a while. The marks of messages that are released
- * together are one record, written before the release, which lives as long as the longest of them;
- * beyond {@link #MAX_MARKS} marks those that end first are given up.
+ * Writes and expires deduplication marks. Messages that are released together share one record,
+ * which is written before the release and lives as long as its last mark. Beyond {@link
+ * #MAX_MARKS}, the marks that expire first are dropped.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; never waits.
+ * <p><b>Threads.</b> Thread-safe; never blocks.
  */
 final class MarkWriter {
 
@@ -44,15 +44,15 @@ final class MarkWriter {
         this.platform = platform;
     }
 
-    /** Takes in a record that was found in the journal. */
+    /** Registers a recovered record. */
     void known(long position, List<StoredMark> marks) {
         keep(position, marks.size(), marks.stream().mapToLong(StoredMark::until).max().orElse(0));
     }
 
     /**
-     * Writes marks: what is appended after this is safe only if they are.
+     * Writes marks. A later append is durable only if they are.
      *
-     * @throws io.mpreg.api.MpregException if the journal does not take them
+     * @throws io.mpreg.api.MpregException if the journal refuses them
      */
     void write(List<StoredMark> marks, SyncLevel level) {
         long until = marks.stream().mapToLong(StoredMark::until).max().orElse(0);
@@ -73,7 +73,9 @@ final class MarkWriter {
         releaseExpired();
     }
 
-    /* Releases what is over, and comes again when the next is. */
+    /*
+     * Releases the expired records and schedules the next run.
+     */
     private void releaseExpired() {
         List<Kept> over = new ArrayList<>(0);
         Duration next = Duration.ZERO;

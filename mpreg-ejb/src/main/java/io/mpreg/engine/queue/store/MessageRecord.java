@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A message as a record: everything but the bytes of its payload in the header, these in the body.
- */
+/** The record format of a message. The body holds the payload bytes, the header everything else. */
 final class MessageRecord {
 
     private static final int VERSION = 2;
 
-    /** Without addressees; still written where there are none. */
+    /** The version without addressees; still written if there are none. */
     private static final int EARLIER = 1;
 
     private static final int SPECIAL = 1;
@@ -34,7 +32,7 @@ final class MessageRecord {
     /** The id in two parts, the time of sending, and the groups. */
     private static final int FIXED = 4 * Long.BYTES;
 
-    /** Types of content that need no text of their own. */
+    /** Common content types, which are read without allocating a string. */
     private static final String[] COMMON = {
         "application/octet-stream", "text/plain", "application/xml", "application/cbor"
     };
@@ -44,7 +42,9 @@ final class MessageRecord {
     private MessageRecord() {}
 
     /**
-     * @param sequence the message that this one replaces a copy of; 0 if none
+     * Encodes the header.
+     *
+     * @param sequence the sequence of the message whose dead letter this one replaces; 0 if none
      */
     static byte[] header(StoredMessage message, long sequence) {
         StoredHead head = message.head();
@@ -113,7 +113,6 @@ final class MessageRecord {
                 .number(terms.requiredAcks());
     }
 
-    /** What keeps the message's place, and about how many bytes it takes. */
     static ParsedHead head(ByteBuffer header) {
         FieldReader in = new FieldReader(header);
         return sized(in);
@@ -139,7 +138,9 @@ final class MessageRecord {
         return new MessageContent(topic, headers, new Payload(type, bytes));
     }
 
-    /* Passes over what keeps the message's place: who delivers has that already. */
+    /*
+     * A delivery already has the head.
+     */
     private static void skipHead(FieldReader in) {
         checkVersion(in);
         in.number();
@@ -201,11 +202,11 @@ final class MessageRecord {
     }
 
     /**
-     * A head, and what else is known of a message.
+     * A decoded head.
      *
-     * @param size about how many bytes it takes
-     * @param replaced the sequence of the message that it replaces a copy of; 0 if none
-     * @param group the consumer group of that copy
+     * @param size the approximate message size in bytes
+     * @param replaced the sequence of the message whose dead letter this one replaces; 0 if none
+     * @param group the consumer group of that dead letter
      */
     record ParsedHead(StoredHead head, int size, long replaced, int group) {}
 }

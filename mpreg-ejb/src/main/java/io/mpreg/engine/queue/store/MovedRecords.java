@@ -3,11 +3,10 @@ package io.mpreg.engine.queue.store;
 import java.util.Arrays;
 
 /**
- * Where the records went that the journal moved: from the position by which they are known to the
- * one where they are. Takes memory for records that were moved and are not released, and for no
- * others.
+ * Maps the old positions of records that compaction has moved to their current ones. Only moved,
+ * unreleased records take memory.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class MovedRecords {
 
@@ -18,7 +17,6 @@ final class MovedRecords {
     private int size;
     private volatile boolean any;
 
-    /** Notes a move. */
     synchronized void put(long from, long to) {
         any = true;
         if (size * 2 >= keys.length) {
@@ -30,7 +28,7 @@ final class MovedRecords {
         values[at] = to;
     }
 
-    /** Where a record is that is known by that position. */
+    /** Returns the current position of a record. */
     long resolve(long position) {
         if (!any) {
             return position;
@@ -44,7 +42,7 @@ final class MovedRecords {
         }
     }
 
-    /** Where a record is that is known by that position, which is known no more after this. */
+    /** Returns the current position of a record and removes its mapping. */
     long forget(long position) {
         if (!any) {
             return position;
@@ -64,7 +62,9 @@ final class MovedRecords {
         return size;
     }
 
-    /* The place of a key, or the free one where it would be. */
+    /*
+     * Returns the slot of a key, or the free slot for it.
+     */
     private int find(long key) {
         int mask = keys.length - 1;
         long hash = key * 0x9E3779B97F4A7C15L;
@@ -79,7 +79,7 @@ final class MovedRecords {
         int mask = keys.length - 1;
         keys[at] = FREE;
         size--;
-        // Those behind may belong where there is a gap now.
+        // The following keys may belong in the gap.
         for (int next = at + 1 & mask; keys[next] != FREE; next = next + 1 & mask) {
             long key = keys[next];
             long value = values[next];

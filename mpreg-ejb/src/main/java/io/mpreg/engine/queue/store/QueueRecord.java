@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A queue as a record. */
+/** The record format of a queue definition. */
 final class QueueRecord {
 
     private static final int VERSION = 2;
 
-    /** Without a delay. */
+    /** The version without a delay. */
     private static final int EARLIER = 1;
 
     private QueueRecord() {}

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects what a journal presents, and presents it in order. Used by one thread. */
+/** Collects the journal's records and passes them to recovery in order. Used by one thread. */
 final class QueueReplay implements ReplayListener {
 
     private final Map<Integer, Definition> queues = new HashMap<>();
@@ -79,15 +79,16 @@ final class QueueReplay implements ReplayListener {
     }
 
     /**
-     * The latest time at which anything was done, in milliseconds since 1970.
+     * Returns the time of the last write in milliseconds since 1970.
      *
-     * @param journal as the journal has it; those of version 0.1.0 know only about their files
+     * @param journal the journal's value; a journal of version 0.1.0 knows only the times of its
+     *     files
      */
     long latest(long journal) {
         return Math.max(latest, journal);
     }
 
-    /** Presents everything, and releases what belongs to nothing any more. */
+    /** Passes everything to recovery and releases orphaned records. */
     void present(
             Recovery recovery,
             JournalStore.OpenJournal work,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The messages that a journal presents, until all are there; in columns, to be small. */
+/** Buffers the replayed message heads in arrays, to save heap. */
 final class RecoveredMessages {
 
     private static final int WIDTH = 7;
@@ -49,7 +49,7 @@ final class RecoveredMessages {
         count++;
     }
 
-    /** Shows the messages in the order of their sequence. */
+    /** Visits the messages in sequence order. */
     void forEach(Sink sink) {
         IntStream order = IntStream.range(0, count);
         if (!sorted) {
@@ -73,7 +73,6 @@ final class RecoveredMessages {
                 });
     }
 
-    /** Takes a message. */
     interface Sink {
         void message(long sequence, long position, StoredHead head, int size);
     }

@@ -19,16 +19,16 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases records of a journal, many with one record: those that come while the last release is on
- * its way to the disk go together with the next one.
+ * Releases journal records in batches. Releases that arrive while one batch is in flight form the
+ * next one.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads, the journal's included: it never waits.
+ * <p><b>Threads.</b> Thread-safe. Adding never blocks, so the journal's thread may call it.
  */
 final class ReleaseWriter implements AppendListener {
 
     private static final Logger LOG = System.getLogger(ReleaseWriter.class.getName());
     private static final String LOST =
-            "{0} messages are not known as duplicates after a restart: {1}";
+            "duplicates of {0} messages will not be detected after a restart: {1}";
     private static final Waiting[] NONE = new Waiting[0];
     private static final Duration RETRY = Duration.ofMillis(5);
     private static final int FINISH_ROUNDS = 5_000;
@@ -45,7 +45,7 @@ final class ReleaseWriter implements AppendListener {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private boolean busy;
 
-    // Of the release that is on its way.
+    // The batch in flight.
     private Waiting[] batch = NONE;
     private boolean unmarked;
 
@@ -58,9 +58,9 @@ final class ReleaseWriter implements AppendListener {
     }
 
     /**
-     * Releases a record, and another one where it is not 0.
+     * Releases a record, and {@code another} unless that is 0.
      *
-     * @param known marks that are there, whatever happens, if the record is not
+     * @param known the marks that must be stored before the release
      */
     void add(long position, long another, List<StoredMark> known, Progress progress) {
         synchronized (lock) {
@@ -76,7 +76,7 @@ final class ReleaseWriter implements AppendListener {
         next();
     }
 
-    /** Waits a bounded time until everything that was to be released is. */
+    /** Waits a bounded time for all pending releases. */
     void finish() {
         boolean interrupted = false;
         for (int i = 0; i < FINISH_ROUNDS; i++) {
@@ -123,7 +123,7 @@ final class ReleaseWriter implements AppendListener {
             mark();
             journal.tryRelease(positions, level, this);
         } catch (MpregLimitException e) {
-            // The journal has no room for this moment.
+            // The journal is busy.
             platform.timers().schedule(RETRY, this::again);
         } catch (MpregException e) {
             failed(e);
@@ -139,8 +139,8 @@ final class ReleaseWriter implements AppendListener {
             try {
                 marks.write(known, level);
             } catch (MpregStorageException e) {
-                // A full journal has to be emptied first, at the price of these marks; one that
-                // has failed refuses the release as well.
+                // A full journal needs the release more than the marks. A failed journal refuses
+                // the release too.
                 LOG.log(Logger.Level.WARNING, LOST, known.size(), e.getMessage());
             }
         }

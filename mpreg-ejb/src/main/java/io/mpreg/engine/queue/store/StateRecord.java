@@ -9,22 +9,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What became of the copies of a message, as a record. */
+/** The record format for the states of a message's copies. */
 final class StateRecord {
 
     private static final int VERSION = 3;
 
-    /** Without those who are not addressees any more; still written where there are none. */
+    /** The version without addressees that have left; still written if there are none. */
     private static final int EARLIER = 2;
 
-    /** Without those who acknowledged, too. */
+    /** The version that also lacks acknowledgements. */
     private static final int FIRST = 1;
 
     private StateRecord() {}
 
-    /**
-     * @param sequence which message
-     */
+    /** Encodes the states of the message with this sequence. */
     static byte[] write(long sequence, StoredCopies states) {
         int version = states.left().isEmpty() ? EARLIER : VERSION;
         FieldWriter out =

@@ -21,10 +21,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the copies of messages where it is not simply that they are done: one record for
- * each such message, a new one in place of the last for every change. Few messages have one.
+ * Stores the states of an unfinished message's copies in one record, which each change replaces.
+ * Few messages need one.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; never waits.
+ * <p><b>Threads.</b> Thread-safe; never blocks.
  */
 final class StateWriter {
 
@@ -34,7 +34,7 @@ final class StateWriter {
     private final MovedRecords moves;
     private final Platform platform;
 
-    /** By the reference of the message; its own lock guards the map and the order of appends. */
+    /** The states by message reference. The map's monitor also guards the order of appends. */
     private final Map<Long, State> byRef = new HashMap<>();
 
     StateWriter(JournalStore.OpenJournal work, MovedRecords moves, Platform platform) {
@@ -43,7 +43,7 @@ final class StateWriter {
         this.platform = platform;
     }
 
-    /** Takes in what was found in the journal. */
+    /** Registers a recovered record. */
     void known(long ref, long sequence, long position, StoredCopies states) {
         synchronized (byRef) {
             byRef.put(ref, new State(sequence, position, states));
@@ -51,8 +51,8 @@ final class StateWriter {
     }
 
     /**
-     * Changes the state of a message that is not finished. What changes while a record is on its
-     * way to the disk goes into the next one together.
+     * Changes the state of an unfinished message. Changes that arrive while its record is in flight
+     * share the next record.
      */
     void change(long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
         try {
@@ -61,7 +61,7 @@ final class StateWriter {
                 if (state == null) {
                     Optional<JournalRecord> message = work.journal.read(moves.resolve(ref));
                     if (message.isEmpty()) {
-                        // Finished by somebody else in the meantime.
+                        // Another thread has finished the message.
                         progress.reached(ref, level);
                         return;
                     }
@@ -82,49 +82,51 @@ final class StateWriter {
                 }
             }
         } catch (MpregLimitException e) {
-            // The journal has no room for this moment.
+            // The journal is busy.
             platform.timers().schedule(RETRY, () -> again(ref, change, level, progress));
         } catch (MpregException e) {
             progress.failed(e);
         }
     }
 
-    /* Under the lock. */
-    private void write(State state, Durability level, List<Progress> told) {
+    /*
+     * The caller holds the lock.
+     */
+    private void write(State state, Durability level, List<Progress> callbacks) {
         byte[] record = StateRecord.write(state.sequence, state.states);
         SyncLevel safe = level == Durability.DISK ? SyncLevel.DISK : SyncLevel.OS;
-        Replacing done = new Replacing(state, level, told);
+        Replacing done = new Replacing(state, level, callbacks);
         state.position = work.journal.tryNote(JournalStore.STATE, record, safe, done);
         state.next = new ArrayList<>(0);
     }
 
-    /** Writes what has changed meanwhile, if anything has. */
+    /** Writes the changes that have arrived in the meantime, if any. */
     private void writeNext(State state, Durability level) {
-        List<Progress> told;
+        List<Progress> callbacks;
         MpregException failure;
         synchronized (byRef) {
-            told = state.next == null ? List.of() : state.next;
+            callbacks = state.next == null ? List.of() : state.next;
             state.next = null;
-            if (told.isEmpty()) {
+            if (callbacks.isEmpty()) {
                 return;
             }
             try {
                 if (!state.finished) {
-                    write(state, level, told);
+                    write(state, level, callbacks);
                     return;
                 }
                 failure = null;
             } catch (MpregLimitException e) {
-                state.next = told;
+                state.next = callbacks;
                 platform.timers().schedule(RETRY, () -> writeLater(state, level));
                 return;
             } catch (MpregException e) {
                 failure = e;
             }
         }
-        for (Progress progress : told) {
+        for (Progress progress : callbacks) {
             if (failure == null) {
-                // With the message nothing of this is needed any more.
+                // The message is finished, so the change is no longer needed.
                 progress.reached(state.position, level);
             } else {
                 progress.failed(failure);
@@ -149,7 +151,7 @@ final class StateWriter {
         }
     }
 
-    /** The sequence of a message that has a state; 0 if it has none. */
+    /** Returns the sequence of a message, or 0 if it has no state record. */
     long sequence(long ref) {
         synchronized (byRef) {
             State state = byRef.get(ref);
@@ -175,7 +177,7 @@ final class StateWriter {
         private StoredCopies states;
         private boolean finished;
 
-        /** Who waits for what changed while a record is on its way; null if none is. */
+        /** The callbacks that wait for the next record; null if no record is in flight. */
         private @Nullable List<Progress> next;
 
         State(long sequence, long position, StoredCopies states) {
@@ -185,18 +187,18 @@ final class StateWriter {
         }
     }
 
-    /** Releases the record before when the new one is safe. */
+    /** Releases the previous record once the new one is durable. */
     private final class Replacing implements AppendListener {
         private final State state;
         private final long before;
         private final Durability level;
-        private final List<Progress> told;
+        private final List<Progress> callbacks;
 
-        Replacing(State state, Durability level, List<Progress> told) {
+        Replacing(State state, Durability level, List<Progress> callbacks) {
             this.state = state;
             this.before = state.position;
             this.level = level;
-            this.told = told;
+            this.callbacks = callbacks;
         }
 
         @Override
@@ -204,13 +206,13 @@ final class StateWriter {
             if (before != 0) {
                 work.release(before, 0, Durability.OS, Progress.IGNORED);
             }
-            told.forEach(progress -> progress.reached(position, level));
+            callbacks.forEach(progress -> progress.reached(position, level));
             writeNext(state, level);
         }
 
         @Override
         public void onFailure(MpregStorageException failure) {
-            told.forEach(progress -> progress.failed(failure));
+            callbacks.forEach(progress -> progress.failed(failure));
             writeNext(state, level);
         }
     }

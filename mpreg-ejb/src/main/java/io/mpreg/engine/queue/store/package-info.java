@@ -1,4 +1,7 @@
-/** Queues in a journal. For the node. */
+/**
+ * The queue store on a journal, with its record formats. The node's assembly creates it. Start at
+ * {@link io.mpreg.engine.queue.store.JournalStore}.
+ */
 @NullMarked
 package io.mpreg.engine.queue.store;
 

@@ -8,13 +8,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Checks that a queue's counters equal its contents, and that every copy is in one place. */
 public final class QueueValidator {
 
-    private final Map<Copy, String> places = new IdentityHashMap<>();
+    private final IdentityHashMap<Copy, String> places = new IdentityHashMap<>();
     private final Set<Long> waiting = new HashSet<>();
     private final Set<Long> held = new HashSet<>();
 
@@ -90,10 +89,12 @@ public final class QueueValidator {
         }
     }
 
-    /* Nobody who is there is waited for, and everyone who is expected has one copy. */
+    /*
+     * No copy awaits an attached consumer, and each expected addressee has one copy.
+     */
     private void absent(QueueState state) {
         Set<ConsumerName> there = new HashSet<>();
-        Map<FanOutState, List<ConsumerName>> copies = new IdentityHashMap<>();
+        IdentityHashMap<FanOutState, List<ConsumerName>> copies = new IdentityHashMap<>();
         for (ConsumerGroup group : state.groups.all()) {
             for (ConsumerState consumer : group.consumers) {
                 there.add(consumer.name);
@@ -106,7 +107,7 @@ public final class QueueValidator {
                 }
             }
         }
-        // A consumer that was closed has what it got until that is settled.
+        // A closed consumer keeps its deliveries until they are settled.
         state.inFlight.forEach(
                 delivery -> {
                     if (delivery.copy() instanceof Copy.Directed copy
