@@ -90,4 +90,15 @@ class HeapOfQueuesTest {
         node.settle();
         assertThat(memory.used()).isLessThan(1 << 20);
     }
+
+    @Test
+    void aLateAcknowledgementDoesNotReserveMemoryForADeletedQueue() {
+        sendUntilRefused(QueueMessage.of("m"));
+        Inbox inbox = node.consume("q");
+        inbox.consumer.close();
+        node.client.delete("q");
+        long used = memory.used();
+        inbox.got.forEach(Delivery::ack);
+        assertThat(memory.used()).isEqualTo(used);
+    }
 }

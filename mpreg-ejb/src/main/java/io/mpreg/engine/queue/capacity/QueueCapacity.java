@@ -23,6 +23,9 @@ public final class QueueCapacity {
     private final LotReservation heap;
     private long cached;
 
+    /** True once the queue is deleted. A closed consumer may still settle deliveries after that. */
+    private volatile boolean closed;
+
     public QueueCapacity(QueueMemory memory, int maxDepth, long maxBytes) {
         this.memory = memory;
         this.messages = new BoundedCounter(maxDepth);
@@ -58,7 +61,9 @@ public final class QueueCapacity {
     public void release(int size) {
         messages.release(1);
         bytes.release(size);
-        heap.adjustTo(messages.taken());
+        if (!closed) {
+            heap.adjustTo(messages.taken());
+        }
     }
 
     /** Reserves cache space for the content of a copy; returns false if there is none. */
@@ -72,12 +77,15 @@ public final class QueueCapacity {
 
     /** Releases the cache space of a copy. */
     public void uncache(int size) {
-        cached -= size;
-        memory.uncache(size);
+        if (!closed) {
+            cached -= size;
+            memory.uncache(size);
+        }
     }
 
     /** Releases the memory of a deleted queue. */
     public void close() {
+        closed = true;
         heap.adjustTo(0);
         memory.uncache(cached);
         cached = 0;

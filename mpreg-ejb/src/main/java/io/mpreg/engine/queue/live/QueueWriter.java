@@ -100,6 +100,7 @@ public final class QueueWriter {
             reserveCapacity(pending.size);
         } catch (MpregException e) {
             unclaim(pending);
+            failDuplicates(pending, e);
             throw e;
         }
         if (head.terms().isDirected()) {
@@ -113,6 +114,7 @@ public final class QueueWriter {
             }
         } catch (MpregException e) {
             abandon(pending);
+            failDuplicates(pending, e);
             throw e;
         }
         return pending.outcome;
@@ -171,6 +173,12 @@ public final class QueueWriter {
             }
         }
         if (!shared.contentMemory.admitsUrgent(LocalDelivery.heapBytes(message.content()))) {
+            if (!keys.isEmpty()) {
+                queue.run(
+                        s ->
+                                s.deduplication()
+                                        .remove(keys, new FirstSend(message.head().id(), outcome)));
+            }
             throw shared.memory.refusal("the message");
         }
         shared.events.enqueued(queue.topics(), message);
@@ -192,6 +200,11 @@ public final class QueueWriter {
                             return Optional.ofNullable(known);
                         })
                 .orElse(null);
+    }
+
+    /* Duplicates that arrived since the claim wait for this outcome. */
+    private static void failDuplicates(PendingSend pending, MpregException refusal) {
+        pending.outcome.completeExceptionally(refusal);
     }
 
     private void unclaim(PendingSend pending) {
