@@ -28,7 +28,7 @@ record CandidateQueue(LiveQueue queue, int priority, int weight, List<String> pa
         List<String> all = new ArrayList<>(patterns);
         all.addAll(other.patterns);
         boolean higher =
-                other.priority > priority || other.priority == priority && other.weight > weight;
+                other.priority > priority || (other.priority == priority && other.weight > weight);
         return higher
                 ? new CandidateQueue(queue, other.priority, other.weight, all)
                 : new CandidateQueue(queue, priority, weight, all);

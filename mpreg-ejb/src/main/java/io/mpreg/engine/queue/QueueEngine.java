@@ -31,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +82,7 @@ public final class QueueEngine implements AutoCloseable {
             Monitor monitor,
             QueueStore store,
             MemoryBudget memory) {
-        this(
+        this.shared =
                 new QueueContext(
                         settings,
                         node,
@@ -93,33 +92,7 @@ public final class QueueEngine implements AutoCloseable {
                         monitor,
                         store,
                         new Random(seed(ulids)),
-                        memory));
-    }
-
-    QueueEngine(
-            QueueEngineSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor,
-            QueueStore store,
-            RandomGenerator random) {
-        this(
-                new QueueContext(
-                        settings,
-                        node,
-                        platform,
-                        ulids,
-                        router,
-                        monitor,
-                        store,
-                        random,
-                        MemoryBudget.unlimited()));
-    }
-
-    private QueueEngine(QueueContext shared) {
-        this.shared = shared;
+                        memory);
         this.topicSending = new TopicSender(this, shared);
         QueueRecovery recovered = new QueueRecovery(shared);
         shared.store.batchCallbacksWith(shared.batches::during);
@@ -249,8 +222,8 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     boolean delete(String name) {
-        creationLock.lock();
         LiveQueue queue;
+        creationLock.lock();
         try {
             checkOpen();
             queue = queues.remove(name);

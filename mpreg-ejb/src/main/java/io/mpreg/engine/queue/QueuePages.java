@@ -7,6 +7,7 @@ import io.mpreg.api.queue.WaitingMessage;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lists the messages of a queue in pages, for callers whose replies have a size limit.
@@ -36,7 +37,7 @@ public final class QueuePages {
         if (client instanceof LocalQueues local) {
             return local.browse(page, sink);
         }
-        client.browse(page.queue(), page.limit()).stream().allMatch(sink);
+        fill(client.browse(page.queue(), page.limit()).stream(), sink);
         return Optional.empty();
     }
 
@@ -53,13 +54,22 @@ public final class QueuePages {
             return local.deadLetters(page, ids, sink);
         }
         if (ids.isEmpty()) {
-            client.deadLetters(page.queue(), page.limit()).stream().allMatch(sink);
+            fill(client.deadLetters(page.queue(), page.limit()).stream(), sink);
         } else {
-            ids.stream()
-                    .flatMap(id -> client.deadLetter(page.queue(), id).stream())
-                    .limit(page.limit())
-                    .allMatch(sink);
+            fill(
+                    ids.stream()
+                            .flatMap(id -> client.deadLetter(page.queue(), id).stream())
+                            .limit(page.limit()),
+                    sink);
         }
         return Optional.empty();
+    }
+
+    private static <T> void fill(Stream<T> items, Predicate<T> sink) {
+        for (var next = items.iterator(); next.hasNext(); ) {
+            if (!sink.test(next.next())) {
+                return;
+            }
+        }
     }
 }

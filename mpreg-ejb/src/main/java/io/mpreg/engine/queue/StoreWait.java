@@ -39,7 +39,7 @@ final class StoreWait {
                             Map.of(),
                             e);
                 } catch (ExecutionException e) {
-                    throw failure(e.getCause());
+                    throw failure(e);
                 }
             }
         } finally {

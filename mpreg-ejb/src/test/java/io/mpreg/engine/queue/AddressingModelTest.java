@@ -119,6 +119,7 @@ class AddressingModelTest {
         final Map<String, Consumer> there = new LinkedHashMap<>();
         final Map<Ulid, Sent> sent = new LinkedHashMap<>();
         final List<Got> open = new ArrayList<>();
+        final Set<Got> takenBack = new HashSet<>();
         final List<String> again = new ArrayList<>();
         Set<String> delivered = new HashSet<>();
         int number;
@@ -183,6 +184,8 @@ class AddressingModelTest {
                 return;
             }
             log.add("come " + name);
+            // Reusing the id of a closed consumer takes its deliveries back.
+            open.stream().filter(got -> got.name.equals(name)).forEach(takenBack::add);
             there.put(
                     name,
                     world.client.<String>consume(
@@ -247,6 +250,10 @@ class AddressingModelTest {
         private void acknowledge(Got got) {
             Sent message = sent.get(got.delivery.messageId());
             log.add("ack " + got.name + " " + got.delivery.body());
+            if (takenBack.contains(got)) {
+                assertThat(got.delivery.ack().toCompletableFuture()).isCompletedWithValue(false);
+                return;
+            }
             message.fates.put(got.name, Fate.PERHAPS);
             got.delivery
                     .ack()

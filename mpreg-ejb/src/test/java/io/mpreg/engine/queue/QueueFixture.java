@@ -67,9 +67,7 @@ final class QueueFixture {
     /** Starts an engine on a store. */
     void start(QueueStore store) {
         this.store = store;
-        engine =
-                new QueueEngine(
-                        settings, NODE, platform, ulids, router, monitor, store, new Random(7));
+        engine = new QueueEngine(settings, NODE, platform, ulids, router, monitor, store);
         client = client(tasks::add);
     }
 

@@ -59,7 +59,10 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private final ReadAhead ahead;
     private int handed;
     private final Object quiet = new Object();
+
+    @SuppressWarnings("UnnecessaryLambda") // Saves an allocation per wake-up.
     private final Runnable waking = () -> resume(this);
+
     private @Nullable Thread runner;
 
     LocalConsumer(
@@ -245,7 +248,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         live.shared().events.delivered(live.topics(), delivery, content, waited);
         // Sample the latency for the router.
         if ((handed++ & SAMPLED) == 0 && waited >= 0) {
-            live.shared().router.measured(TrafficClass.QUEUE, waited);
+            live.shared().router.measured(TrafficClass.QUEUE, (double) waited);
         }
         try {
             delivery.body(body(content.payload()));

@@ -88,8 +88,8 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         boolean plain =
                 attempt == 1
                         && (!hasCopy()
-                                || copy().terms().notBefore() == 0
-                                        && copy().terms().orderingKey().isEmpty());
+                                || (copy().terms().notBefore() == 0
+                                        && copy().terms().orderingKey().isEmpty()));
         long waited = Integer.toUnsignedLong((int) now - since);
         return plain && waited <= now - ready ? waited : -1;
     }

@@ -71,4 +71,10 @@ public record DeliveryTerms(
     public boolean isDirected() {
         return guarantee == Guarantee.BROADCAST || guarantee == Guarantee.QUORUM;
     }
+
+    /** Returns whether this is the shared {@link #PLAIN} instance; see {@link #canonical}. */
+    @SuppressWarnings("ReferenceEquality") // Canonical terms need no comparison of fields.
+    public boolean isPlain() {
+        return this == PLAIN;
+    }
 }

@@ -162,8 +162,8 @@ public final class ConsumerGroups {
     /** Returns whether the single-active rule lets a consumer take the group's copies. */
     boolean isActive(ConsumerState consumer) {
         return !singleActive
-                || !consumer.group.consumers.isEmpty()
-                        && consumer.group.consumers.get(0) == consumer;
+                || (!consumer.group.consumers.isEmpty()
+                        && consumer.group.consumers.get(0) == consumer);
     }
 
     /** Returns the next active consumer that can take a FIRE_AND_FORGET message. */

@@ -64,7 +64,7 @@ public final class Deduplication {
         if (exact) {
             keys.add(new DedupeKey.MessageId(id));
         }
-        if (dedupe == Dedupe.ID || exact && terms.dedupeId().isPresent()) {
+        if (dedupe == Dedupe.ID || (exact && terms.dedupeId().isPresent())) {
             keys.add(new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString)));
         }
         return keys;

@@ -60,7 +60,7 @@ final class MessageRecord {
                         .bits64(head.groups())
                         .number(content.size());
         DeliveryTerms terms = head.terms();
-        boolean special = terms != DeliveryTerms.PLAIN;
+        boolean special = !terms.isPlain();
         out.bits8(
                 (special ? SPECIAL : 0)
                         | (sequence == 0 ? 0 : REPLACES)

@@ -58,10 +58,6 @@ final class MovedRecords {
         }
     }
 
-    synchronized int size() {
-        return size;
-    }
-
     /*
      * Returns the slot of a key, or the free slot for it.
      */

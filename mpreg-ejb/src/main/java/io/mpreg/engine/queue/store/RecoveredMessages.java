@@ -38,7 +38,7 @@ final class RecoveredMessages {
         cells[at + 5] = head.sentAt();
         cells[at + 6] = head.groups();
         sizes[count] = message.size();
-        if (head.terms() != DeliveryTerms.PLAIN) {
+        if (!head.terms().isPlain()) {
             special.put(count, head.terms());
         }
         if (!head.addressees().isEmpty()) {
