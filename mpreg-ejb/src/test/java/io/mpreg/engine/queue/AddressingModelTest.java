@@ -186,12 +186,20 @@ class AddressingModelTest {
             log.add("come " + name);
             // Reusing the id of a closed consumer takes its deliveries back.
             open.stream().filter(got -> got.name.equals(name)).forEach(takenBack::add);
+            QueueEngine engine = world.engine;
             there.put(
                     name,
                     world.client.<String>consume(
                             ConsumerSpec.of(QUEUE).id(name).prefetch(1000),
                             String.class,
-                            delivery -> got(name, delivery)));
+                            world.checked(
+                                    delivery -> {
+                                        // The timers of a crashed engine still fire on the shared
+                                        // clock.
+                                        if (engine == world.engine) {
+                                            got(name, delivery);
+                                        }
+                                    })));
         }
 
         private void got(String name, Delivery<String> delivery) {

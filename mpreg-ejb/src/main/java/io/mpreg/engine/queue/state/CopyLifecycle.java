@@ -64,53 +64,44 @@ import org.jspecify.annotations.Nullable;
 final class CopyLifecycle {
 
     /** The columns are: state, event, next state, actions in order. */
-    static final List<Transition> TABLE =
-            List.of(
-                    on(NEW, DELAY, SCHEDULED, SET_TIMER),
-                    on(NEW, OFFER, READY, ENQUEUE),
-                    on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
-                    on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
-                    on(NEW, DISCARD, DONE, STORE_DONE),
-                    on(SCHEDULED, OFFER, READY, ENQUEUE),
-                    on(SCHEDULED, GIVE_UP, DEAD, CANCEL_TIMER, RELEASE, STORE_DEAD, KEEP_DEAD),
-                    on(SCHEDULED, DISCARD, DONE, CANCEL_TIMER, RELEASE, STORE_DONE),
-                    on(READY, DELIVER, DELIVERED),
-                    on(READY, SKIP, DONE, FREE_KEY, RELEASE, STORE_DONE),
-                    on(READY, GIVE_UP, DEAD, DEQUEUE, RELEASE, STORE_DEAD, KEEP_DEAD),
-                    on(READY, DISCARD, DONE, DEQUEUE, RELEASE, STORE_DONE),
-                    on(DELIVERED, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
-                    on(DELIVERED, RETURN, READY, REQUEUE),
-                    on(DELIVERED, RETRY, READY, STORE_FAILURES, REQUEUE),
-                    on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
-                    on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
-                    on(DELIVERED, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
-                    on(BACKOFF, OFFER, READY, REQUEUE),
-                    on(
-                            BACKOFF,
-                            GIVE_UP,
-                            DEAD,
-                            CANCEL_TIMER,
-                            FREE_KEY,
-                            RELEASE,
-                            STORE_DEAD,
-                            KEEP_DEAD),
-                    on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
-                    on(DEAD, DISCARD, DONE, STORE_DONE),
-                    // BROADCAST and QUORUM only: the copy for an addressee that is away, then the
-                    // original.
-                    on(NEW, AWAIT, AWAY, PARK),
-                    on(AWAY, DISCARD, DONE, UNPARK, RELEASE),
-                    on(NEW, FAN_OUT, FANNED_OUT, UNLOAD),
-                    on(NEW, NO_CONSUMER, UNCLAIMED, PARK),
-                    on(SCHEDULED, FAN_OUT, FANNED_OUT, UNLOAD),
-                    on(SCHEDULED, NO_CONSUMER, UNCLAIMED, PARK),
-                    on(UNCLAIMED, FAN_OUT, FANNED_OUT, UNPARK, UNLOAD),
-                    on(UNCLAIMED, DISCARD, DONE, UNPARK, RELEASE, STORE_DONE),
-                    on(FANNED_OUT, FAN_OUT, FANNED_OUT),
-                    on(FANNED_OUT, NO_CONSUMER, UNCLAIMED, PARK, WATCH_EXPIRY),
-                    on(FANNED_OUT, ACK, DONE, RELEASE, STORE_DONE),
-                    on(FANNED_OUT, GIVE_UP, DEAD, RELEASE, STORE_DEAD, KEEP_DEAD),
-                    on(FANNED_OUT, DISCARD, DONE, RELEASE, STORE_DONE));
+    static final Transition[] TABLE = {
+        on(NEW, DELAY, SCHEDULED, SET_TIMER),
+        on(NEW, OFFER, READY, ENQUEUE),
+        on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
+        on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
+        on(NEW, DISCARD, DONE, STORE_DONE),
+        on(SCHEDULED, OFFER, READY, ENQUEUE),
+        on(SCHEDULED, GIVE_UP, DEAD, CANCEL_TIMER, RELEASE, STORE_DEAD, KEEP_DEAD),
+        on(SCHEDULED, DISCARD, DONE, CANCEL_TIMER, RELEASE, STORE_DONE),
+        on(READY, DELIVER, DELIVERED),
+        on(READY, SKIP, DONE, FREE_KEY, RELEASE, STORE_DONE),
+        on(READY, GIVE_UP, DEAD, DEQUEUE, RELEASE, STORE_DEAD, KEEP_DEAD),
+        on(READY, DISCARD, DONE, DEQUEUE, RELEASE, STORE_DONE),
+        on(DELIVERED, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
+        on(DELIVERED, RETURN, READY, REQUEUE),
+        on(DELIVERED, RETRY, READY, STORE_FAILURES, REQUEUE),
+        on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
+        on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
+        on(DELIVERED, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
+        on(BACKOFF, OFFER, READY, REQUEUE),
+        on(BACKOFF, GIVE_UP, DEAD, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
+        on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
+        on(DEAD, DISCARD, DONE, STORE_DONE),
+        // BROADCAST and QUORUM only: the copy for an addressee that is away, then the original.
+        on(NEW, AWAIT, AWAY, PARK),
+        on(AWAY, DISCARD, DONE, UNPARK, RELEASE),
+        on(NEW, FAN_OUT, FANNED_OUT, UNLOAD),
+        on(NEW, NO_CONSUMER, UNCLAIMED, PARK),
+        on(SCHEDULED, FAN_OUT, FANNED_OUT, UNLOAD),
+        on(SCHEDULED, NO_CONSUMER, UNCLAIMED, PARK),
+        on(UNCLAIMED, FAN_OUT, FANNED_OUT, UNPARK, UNLOAD),
+        on(UNCLAIMED, DISCARD, DONE, UNPARK, RELEASE, STORE_DONE),
+        on(FANNED_OUT, FAN_OUT, FANNED_OUT),
+        on(FANNED_OUT, NO_CONSUMER, UNCLAIMED, PARK, WATCH_EXPIRY),
+        on(FANNED_OUT, ACK, DONE, RELEASE, STORE_DONE),
+        on(FANNED_OUT, GIVE_UP, DEAD, RELEASE, STORE_DEAD, KEEP_DEAD),
+        on(FANNED_OUT, DISCARD, DONE, RELEASE, STORE_DONE)
+    };
 
     /** The actions of a transition. */
     enum Action {
@@ -194,7 +185,9 @@ final class CopyLifecycle {
 
     private static @Nullable Transition[] index() {
         @Nullable Transition[] index = new @Nullable Transition[State.values().length * EVENTS];
-        TABLE.forEach(row -> index[cell(row.from, row.event)] = row);
+        for (Transition row : TABLE) {
+            index[cell(row.from, row.event)] = row;
+        }
         return index;
     }
 

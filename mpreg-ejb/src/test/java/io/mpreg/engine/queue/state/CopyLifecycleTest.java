@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the rules that every row of the transition table must keep. */
 class CopyLifecycleTest {
 
-    private static final List<Transition> TABLE = CopyLifecycle.TABLE;
+    private static final List<Transition> TABLE = List.of(CopyLifecycle.TABLE);
 
     private static boolean has(State state, Event event) {
         return TABLE.stream().anyMatch(row -> row.from() == state && row.event() == event);
