@@ -223,6 +223,15 @@ final class LocalQueues implements QueueClient {
         spec.group().filter(name -> !name.isEmpty()).ifPresent(name -> text("group", name));
         LiveQueue queue = own(spec.queue());
         String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
+        LocalConsumer replaced = consumers.get(id);
+        if (replaced != null) {
+            // A refused request must leave the working consumer alone.
+            queue.run(
+                    s ->
+                            s.groups()
+                                    .admitReplacement(
+                                            spec.group().orElse(""), spec.exclusive(), replaced));
+        }
         end(consumers.remove(id));
         @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
         DeliveryListener<Object> any = (DeliveryListener) listener;

@@ -117,8 +117,7 @@ public final class ConsumerGroups {
     }
 
     /** Refuses a new consumer if it or an attached one is exclusive. */
-    private void admit(ConsumerGroup group, boolean exclusive) {
-        List<ConsumerState> there = group.consumers;
+    private void admit(ConsumerGroup group, List<ConsumerState> there, boolean exclusive) {
         if (!there.isEmpty() && (exclusive || there.get(0).exclusive)) {
             String who =
                     group.name == null || group.name.isEmpty() ? "" : " of group " + group.name;
@@ -244,8 +243,17 @@ public final class ConsumerGroups {
         }
     }
 
+    /** Joins a group, and throws if a new consumer could not take the place of {@code replaced}. */
+    public void admitReplacement(String name, boolean exclusive, ConsumerState replaced) {
+        ConsumerGroup group = join(name);
+        admit(
+                group,
+                group.consumers.stream().filter(other -> other != replaced).toList(),
+                exclusive);
+    }
+
     void attach(ConsumerState consumer) {
-        admit(consumer.group, consumer.exclusive);
+        admit(consumer.group, consumer.group.consumers, consumer.exclusive);
         consumer.group.consumers.add(consumer);
         consumer.markAvailable(step.now());
     }
