@@ -4,16 +4,16 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Who asks.
+ * The identity behind a request.
  *
  * @param application the application or connection, for the monitor
- * @param principal the name of the authenticated user; empty for nobody
- * @param roles the roles of that user
- * @param origin where the request comes from
+ * @param principal the authenticated user's name; empty if anonymous
+ * @param roles that user's roles
+ * @param origin the source of the request
  */
 public record Caller(String application, String principal, Set<String> roles, Origin origin) {
 
-    /** Where a request comes from. */
+    /** The source of a request. */
     public enum Origin {
         /** The node itself. */
         NODE,
@@ -33,17 +33,19 @@ public record Caller(String application, String principal, Set<String> roles, Or
         Objects.requireNonNull(origin, "origin");
     }
 
-    /** Whether it may change how the node treats others. */
+    /** Returns whether the caller may change how the node treats other clients. */
     public boolean mayOperate() {
         return isTrusted() || roles.contains(RoleNames.ADMIN) || roles.contains(RoleNames.OPERATOR);
     }
 
-    /** Whether it may look at what concerns others. */
+    /** Returns whether the caller may view information about other clients. */
     public boolean mayLook() {
         return mayOperate() || roles.contains(RoleNames.VIEWER);
     }
 
-    /* Without a name there is nobody to ask for a role: the node is not secured. */
+    /*
+     * A remote caller without a name means that the node is not secured, so roles do not apply.
+     */
     private boolean isTrusted() {
         return origin != Origin.REMOTE || principal.isEmpty();
     }

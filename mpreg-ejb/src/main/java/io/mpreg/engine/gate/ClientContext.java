@@ -7,12 +7,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On whose behalf a system's client acts, and how.
+ * The caller for which a system's client acts, with the services that the client needs.
  *
- * @param caller who asks
- * @param codec how the caller's values are converted
- * @param gate what its requests pass
- * @param callbacks where its listeners and functions run
+ * @param caller the identity behind the requests
+ * @param codec converts the caller's values
+ * @param gate checks the requests
+ * @param callbacks runs the caller's listeners and functions
  */
 public record ClientContext(Caller caller, ValueCodec codec, Gate gate, Executor callbacks) {
 
@@ -23,7 +23,7 @@ public record ClientContext(Caller caller, ValueCodec codec, Gate gate, Executor
         Objects.requireNonNull(callbacks, "callbacks");
     }
 
-    /** The payload of a value, within the limits. */
+    /** Encodes a value and checks the payload limit. */
     public Payload encode(@Nullable Object value) {
         Payload payload = codec.encode(value);
         gate.admitPayload(payload);

@@ -10,9 +10,9 @@ import io.mpreg.wire.json.Utf8;
 import java.util.Map;
 
 /**
- * The one gate that every request passes before it reaches a system.
+ * The admission checks that every request passes before it reaches a system.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Gate {
 
@@ -28,7 +28,7 @@ public final class Gate {
     }
 
     /**
-     * Lets a message pass that is to be published or sent on a topic.
+     * Checks that a caller may publish or send on a topic.
      *
      * @throws io.mpreg.api.MpregAccessException {@link ErrorCode#FORBIDDEN} below {@code mpreg.},
      *     where only the node publishes
@@ -40,16 +40,16 @@ public final class Gate {
                     "topic '"
                             + topic
                             + "' belongs to the control plane: only the node publishes below"
-                            + " 'mpreg.'; choose a topic that begins otherwise",
+                            + " 'mpreg.'; choose a topic with another prefix",
                     Map.of("topic", topic.value()));
         }
     }
 
     /**
-     * Lets a request pass that changes a queue, sends to it or consumes from it.
+     * Checks that a caller may change a queue, send to it or consume from it.
      *
-     * @throws io.mpreg.api.MpregAccessException {@link ErrorCode#FORBIDDEN} below {@code mpreg.},
-     *     where the node keeps what is its own
+     * @throws io.mpreg.api.MpregAccessException {@link ErrorCode#FORBIDDEN} for the node's own
+     *     queues below {@code mpreg.}
      */
     public void admitQueue(Caller caller, String queue) {
         if (queue.startsWith(OWN_QUEUES) && caller.origin() != Caller.Origin.NODE) {
@@ -57,17 +57,17 @@ public final class Gate {
                     ErrorCode.FORBIDDEN,
                     "queue '"
                             + queue
-                            + "' belongs to the node: only it works with queues below 'mpreg.';"
-                            + " choose a name that begins otherwise",
+                            + "' belongs to the node: only the node uses queues below 'mpreg.';"
+                            + " choose a name with another prefix",
                     Map.of("queue", queue));
         }
     }
 
     /**
-     * Lets the headers of a message pass.
+     * Checks the headers of a message.
      *
-     * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if they are too many or too long,
-     *     or if not every client could read them
+     * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if they are too many, too long,
+     *     or unreadable for some clients
      */
     public void admitHeaders(Caller caller, Headers headers) {
         Map<String, String> all = headers.values();
@@ -76,12 +76,12 @@ public final class Gate {
         }
         if (all.size() > MAX_HEADERS) {
             throw MpregRequestException.field(
-                    "headers", "there are " + all.size() + ", at most " + MAX_HEADERS + " may be");
+                    "headers", "there are " + all.size() + "; the limit is " + MAX_HEADERS);
         }
         long characters = 0;
         for (Map.Entry<String, String> header : all.entrySet()) {
             characters += header.getKey().length() + header.getValue().length();
-            // What came over a connection was read as UTF-8, which cannot say it.
+            // Remote headers were decoded from UTF-8, which cannot hold a lone surrogate.
             if (caller.origin() != Caller.Origin.REMOTE
                     && (Utf8.hasHalf(header.getKey()) || Utf8.hasHalf(header.getValue()))) {
                 throw MpregRequestException.field(
@@ -93,9 +93,8 @@ public final class Gate {
                     "headers",
                     "they have "
                             + characters
-                            + " characters, at most "
-                            + MAX_HEADER_CHARACTERS
-                            + " may be");
+                            + " characters; the limit is "
+                            + MAX_HEADER_CHARACTERS);
         }
         String correlation = all.get(Headers.CORRELATION_ID);
         if (correlation != null && correlation.length() > MAX_CORRELATION_LENGTH) {
@@ -103,14 +102,13 @@ public final class Gate {
                     Headers.CORRELATION_ID,
                     "it has "
                             + correlation.length()
-                            + " characters, at most "
-                            + MAX_CORRELATION_LENGTH
-                            + " may be");
+                            + " characters; the limit is "
+                            + MAX_CORRELATION_LENGTH);
         }
     }
 
     /**
-     * Lets a payload pass.
+     * Checks the size of a payload.
      *
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#PAYLOAD_TOO_LARGE}
      */
@@ -120,13 +118,13 @@ public final class Gate {
         }
     }
 
-    /** Whether a payload may have that many bytes. */
+    /** Returns whether a payload size is within the limit. */
     public boolean holds(long bytes) {
         return bytes <= settings.maxPayload();
     }
 
     /**
-     * Lets a payload of that many bytes pass, before it is built.
+     * Checks the size of a payload before it is built.
      *
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#PAYLOAD_TOO_LARGE}
      */
@@ -136,9 +134,9 @@ public final class Gate {
                     ErrorCode.PAYLOAD_TOO_LARGE,
                     "the payload has "
                             + bytes
-                            + " bytes, at most "
+                            + " bytes; the limit is "
                             + settings.maxPayload()
-                            + " may be (mpreg.transport.max-payload)",
+                            + " (mpreg.transport.max-payload)",
                     Map.of("limit", settings.maxPayload(), "bytes", bytes));
         }
     }

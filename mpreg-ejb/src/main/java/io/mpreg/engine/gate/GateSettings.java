@@ -1,9 +1,9 @@
 package io.mpreg.engine.gate;
 
 /**
- * The limits at the gate.
+ * The limits of the gate.
  *
- * @param maxPayload the most bytes that a payload may have
+ * @param maxPayload the maximum payload size in bytes
  */
 public record GateSettings(int maxPayload) {
 
@@ -13,7 +13,6 @@ public record GateSettings(int maxPayload) {
         }
     }
 
-    /** 16 MiB. */
     public static GateSettings defaults() {
         return new GateSettings(16 << 20);
     }

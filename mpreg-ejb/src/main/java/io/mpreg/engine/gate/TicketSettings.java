@@ -4,21 +4,20 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How tickets are kept.
+ * The limits of tickets.
  *
- * @param lifetime how long a ticket may be used after it was issued
- * @param maxUnused how many may be unused at a time
+ * @param lifetime the time for which a new ticket is valid
+ * @param maxUnused the maximum number of unused tickets
  */
 public record TicketSettings(Duration lifetime, int maxUnused) {
 
     public TicketSettings {
         Objects.requireNonNull(lifetime, "lifetime");
         if (lifetime.isNegative() || lifetime.isZero() || maxUnused < 1) {
-            throw new IllegalArgumentException("a ticket must have time, and one must fit");
+            throw new IllegalArgumentException("lifetime and maxUnused must be positive");
         }
     }
 
-    /** 30 s, 10 000 tickets. */
     public static TicketSettings defaults() {
         return new TicketSettings(Duration.ofSeconds(30), 10_000);
     }

@@ -12,48 +12,50 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Tickets for those who cannot show who they are where they enter, such as pages that open a
- * WebSocket. Each is good for one use within a short time, and stands for whoever it was issued to.
+ * Short-lived, single-use tickets for clients that cannot send credentials when they connect, such
+ * as web pages that open a WebSocket.
  *
- * <p><b>Bounds.</b> When as many are unused as may be, no more are issued until some expire.
+ * <p><b>Bounds.</b> At the limit of unused tickets, no more are issued until some are used or
+ * expire.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
- * @param <T> whom a ticket stands for
+ * @param <T> the identity that a ticket stands for
  */
 public final class Tickets<T> {
 
     private static final int BYTES = 32;
     private static final int CHARACTERS = 43;
 
-    /** A ticket that nobody has used yet. */
     private record Unused<T>(T holder, long issued) {}
 
     private final TicketSettings settings;
     private final Clock clock;
     private final RandomGenerator random;
 
-    /** All with the same lifetime, so the oldest, which expire first, are the first. */
+    /** Insertion order is expiry order, because all tickets have the same lifetime. */
     private final Map<String, Unused<T>> unused = new LinkedHashMap<>();
 
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
 
-    /** What becomes of tickets. */
+    /** The counted outcomes of ticket operations. */
     public enum Outcome {
-        /** It was handed out. */
+        /** A ticket was issued. */
         ISSUED,
-        /** It was used. */
+        /** A ticket was used. */
         REDEEMED,
-        /** Nobody used it in its time. */
+        /** A ticket expired unused. */
         EXPIRED,
-        /** What was shown was no ticket, used before, or expired. */
+        /** A client presented an unknown, used or expired ticket. */
         REFUSED,
-        /** It was not issued: too many were unused. */
+        /** No ticket was issued because too many were unused. */
         WITHHELD
     }
 
     /**
-     * @param random a source that nobody can predict
+     * Creates an empty set of tickets.
+     *
+     * @param random an unpredictable source
      */
     public Tickets(TicketSettings settings, Clock clock, RandomGenerator random) {
         this.settings = settings;
@@ -61,15 +63,14 @@ public final class Tickets<T> {
         this.random = random;
     }
 
-    /** How long a ticket may be used. */
     public TicketSettings settings() {
         return settings;
     }
 
     /**
-     * A new ticket of 43 characters, letters, digits, {@code -} and {@code _}.
+     * Issues a ticket of 43 characters: letters, digits, {@code -} and {@code _}.
      *
-     * @throws MpregLimitException if too many are unused
+     * @throws MpregLimitException if too many tickets are unused
      */
     public String issue(T holder) {
         Objects.requireNonNull(holder, "holder");
@@ -91,7 +92,7 @@ public final class Tickets<T> {
         return ticket;
     }
 
-    /** Uses a ticket; whom it stands for, if it is one and was not used before. */
+    /** Uses a ticket and returns its holder; empty if the ticket is not valid. */
     public Optional<T> redeem(String ticket) {
         synchronized (unused) {
             expire(clock.nanos());
@@ -113,14 +114,16 @@ public final class Tickets<T> {
         counts.merge(fate, 1L, Long::sum);
     }
 
-    /** How many tickets had that fate. */
+    /** Returns the number of operations with an outcome. */
     public long counted(Outcome fate) {
         synchronized (unused) {
             return counts.getOrDefault(fate, 0L);
         }
     }
 
-    /** How many are unused, expired ones that nobody has asked for since included. */
+    /**
+     * Returns the number of unused tickets, including those that expired since the last operation.
+     */
     public int unused() {
         synchronized (unused) {
             return unused.size();

@@ -34,27 +34,25 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * An append-only log in a folder of its own, whose records leave when they are released.
+ * An append-only log in its own folder, which keeps records until they are released.
  *
- * <p><b>Positions.</b> An append returns where the record is. The position is valid until the
- * record is released or {@linkplain Relocation moved}. Positions only grow. {@link
- * JournalRecord#sequence} is what identifies a record for good.
+ * <p><b>Positions.</b> An append returns the record's position, which is valid until the record is
+ * released or {@linkplain Relocation moved}. Positions only grow. {@link JournalRecord#sequence}
+ * identifies a record permanently.
  *
- * <p><b>Releasing.</b> {@link #release} writes a record of its own kind that names the dead ones;
- * replay never shows it, nor what it released. The journal sees to it that a release is kept as
- * long as anything that it released is still physically there.
+ * <p><b>Releasing.</b> {@link #release} writes a record that lists the dead positions. Replay shows
+ * neither the release nor its targets. The release stays on disk as long as any target does.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Two threads are its own: a writer that
- * writes and forces whatever has come meanwhile in one go, and a keeper that prepares, recycles and
- * compacts segments.
+ * <p><b>Threads.</b> Thread-safe. The journal owns two threads: the writer writes and forces
+ * pending records together, and the keeper prepares, recycles and compacts segments.
  *
  * <p><b>Failure.</b> When no segment can be added, appends fail with {@code MPREG-3004} and
- * releases go on. After a failed write or force appends and releases fail with {@code MPREG-3001},
- * because nobody can know what is on the disk; reading goes on. {@link #status} says so.
+ * releases still work. After a failed write or force the content of the disk is unknown, so appends
+ * and releases fail with {@code MPREG-3001}; reads still work. {@link #status} reports both states.
  */
 public final class Journal implements AutoCloseable {
 
-    /** How many positions one release takes. */
+    /** The maximum number of positions in one release. */
     public static final int MAX_RELEASE = 4096;
 
     private static final Logger LOG = System.getLogger(Journal.class.getName());
@@ -101,11 +99,11 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Opens the journal of a folder, which is made if need be, and presents all live records.
+     * Opens the journal in a folder, creating it if necessary, and replays all live records.
      *
-     * @throws io.mpreg.api.MpregStorageException {@code MPREG-3003} if another has it open; {@code
-     *     MPREG-3002} if it holds what was never written so, or is of a newer version; {@code
-     *     MPREG-3001} and {@code MPREG-3004} if it cannot be read or made
+     * @throws io.mpreg.api.MpregStorageException {@code MPREG-3003} if it is already open; {@code
+     *     MPREG-3002} if it is damaged or has a newer format; {@code MPREG-3001} or {@code
+     *     MPREG-3004} if it cannot be read or created
      */
     public static Journal open(
             Path folder,
@@ -117,14 +115,16 @@ public final class Journal implements AutoCloseable {
         try {
             disk = FolderDisk.create(folder);
         } catch (IOException e) {
-            throw JournalErrors.failed(new FolderDisk(folder), "making the folder", e);
+            throw JournalErrors.failed(new FolderDisk(folder), "creating the folder", e);
         }
         Journal journal = open(disk, settings, platform, replay, relocation);
         journal.threads.start();
         return journal;
     }
 
-    /** Opens a journal whose work is done by those who call {@link #drive} and {@link #keep}. */
+    /**
+     * Opens a journal without starting its threads; {@link #drive} and {@link #keep} do their work.
+     */
     static Journal open(
             Disk disk,
             JournalSettings settings,
@@ -151,86 +151,85 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Says how to tell who waits: those whose records were written in one go are told within {@code
-     * turn}, on the thread that wrote.
+     * Sets a wrapper around the notifications of each group commit. It runs on the writing thread.
      */
     public void notifyWithin(Consumer<Runnable> turn) {
         writer.notifyWithin(turn);
     }
 
     /**
-     * Appends a record; waits for room if too much waits to be written.
+     * Appends a record, waiting for room if too many writes are pending.
      *
-     * @param type the caller's own, 0 to 65535
+     * @param type the caller's record type, 0 to 65535
      * @param header the first part, copied
      * @param body the second part, copied
-     * @param done learns when the record is safe
+     * @param listener receives the outcome
      * @return the record's position
-     * @throws io.mpreg.api.MpregLimitException if there was no room within the configured time
+     * @throws io.mpreg.api.MpregLimitException if the wait for room times out
      * @throws io.mpreg.api.MpregStorageException if the journal is full or has failed
-     * @throws io.mpreg.api.MpregRequestException if the record is larger than a segment allows
+     * @throws io.mpreg.api.MpregRequestException if the record is too large for a segment
      * @throws io.mpreg.api.MpregUnavailableException if the journal is closed
      */
-    public long append(int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
+    public long append(
+            int type, byte[] header, byte[] body, SyncLevel level, AppendListener listener) {
         return log.add(
-                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, done, true);
+                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, listener, true);
     }
 
     /**
-     * Like {@link #append}, for a caller that would only wait: its thread does the writing, and
-     * nobody is woken for it. When this returns {@code done} has been told, unless another thread
-     * was writing; then that follows.
+     * Appends like {@link #append} and writes on the calling thread, which saves waking the writer.
+     * The listener is notified before this returns, or later if another thread is writing.
      */
     public void appendAndDrive(
-            int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
+            int type, byte[] header, byte[] body, SyncLevel level, AppendListener listener) {
         log.addWithoutWake(
-                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, done, true);
+                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, listener, true);
         if (!writer.round(false)) {
             log.wakeWriter();
         }
     }
 
-    /** Like {@link #append}, but refuses at once instead of waiting. */
+    /** Appends like {@link #append}, but refuses instead of waiting. */
     public long tryAppend(
-            int type, byte[] header, byte[] body, SyncLevel level, AppendListener done) {
+            int type, byte[] header, byte[] body, SyncLevel level, AppendListener listener) {
         return log.add(
-                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, done, false);
+                new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, listener, false);
     }
 
     /**
-     * Like {@link #tryAppend}, for a short record that says what became of another one: it may use
-     * a part of the reserve, so that records are worked off when the journal is full.
+     * Appends a short record about the state of another, like {@link #tryAppend}. It may use part
+     * of the reserve, so that a full journal can still be drained.
      */
-    public long tryNote(int type, byte[] header, SyncLevel level, AppendListener done) {
+    public long tryNote(int type, byte[] header, SyncLevel level, AppendListener listener) {
         return log.add(
-                new NewRecord.Data(type, header, NOTHING), ReserveUse.MOVE, level, done, false);
+                new NewRecord.Data(type, header, NOTHING), ReserveUse.MOVE, level, listener, false);
     }
 
     /**
-     * Says that records are dead; waits for room if too much waits to be written.
+     * Marks records as dead, waiting for room if too many writes are pending.
      *
-     * <p>When {@code done} is told, none of them will be presented by a replay. Positions that are
-     * released already, or gone, are ignored. When the journal is full, this still works.
+     * <p>Once the release is confirmed, replay omits them. Unknown and already released positions
+     * are ignored. Releasing works on a full journal.
      *
-     * @param positions what is dead, 1 to {@link #MAX_RELEASE} of them
-     * @param done learns when the release is safe; its position is that of the release
+     * @param positions 1 to {@link #MAX_RELEASE} positions
+     * @param listener receives the outcome, with the position of the release record
      */
-    public void release(long[] positions, SyncLevel level, AppendListener done) {
-        release(positions, level, done, true);
+    public void release(long[] positions, SyncLevel level, AppendListener listener) {
+        release(positions, level, listener, true);
     }
 
     /**
-     * Like {@link #release}, but refuses at once instead of waiting. What is refused may be
-     * released in part; releasing it again does no harm.
+     * Releases like {@link #release}, but refuses instead of waiting. A refused release may have
+     * been applied in part and is safe to repeat.
      */
-    public void tryRelease(long[] positions, SyncLevel level, AppendListener done) {
-        release(positions, level, done, false);
+    public void tryRelease(long[] positions, SyncLevel level, AppendListener listener) {
+        release(positions, level, listener, false);
     }
 
     /**
-     * Reads a record, whether it is on the disk yet or not.
+     * Reads a record, even one that is not on disk yet.
      *
-     * @return the record, in buffers of the caller's own; empty if it was released and is gone
+     * @return the record in buffers that the caller owns; empty if it was released
      * @throws io.mpreg.api.MpregStorageException {@code MPREG-3002} if it is damaged, {@code
      *     MPREG-3001} if it cannot be read
      */
@@ -239,53 +238,51 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Reads those of some records that lie near each other, many with one read of the disk. What is
-     * gone, damaged, or lies alone is left out: {@link #read} tells what there is to it.
+     * Reads neighbouring records with one disk read. Released, damaged and isolated records are
+     * skipped; use {@link #read} for them.
      *
-     * <p>At most {@value JournalReader#BLOCKS} threads do so at the same time, each with a block of
-     * {@value JournalReader#BLOCK} bytes; for others this does nothing.
+     * <p>At most {@value JournalReader#BLOCKS} threads do this at a time, each with a block of
+     * {@value JournalReader#BLOCK} bytes. For further threads the call does nothing.
      *
-     * @param positions the records, in any order
-     * @param count how many of them
+     * @param positions the positions, in any order
+     * @param count the number of positions
      */
     public void readTogether(long[] positions, int count, RecordSink into) {
         reader.readTogether(positions, count, into);
     }
 
     /**
-     * Writes and forces on the caller's thread what waits, unless the writer is at it. Who appends
-     * and then waits for {@link AppendListener} is served sooner by calling this in between,
-     * because no other thread has to wake up.
+     * Writes and forces pending records on the calling thread, unless another thread is writing.
+     * This shortens the wait for a confirmation, because no thread has to wake up.
      *
-     * @return whether something was written
+     * @return whether anything was written
      */
     public boolean drive() {
         return writer.round(false);
     }
 
     /**
-     * The latest time at which something had been written when the journal was opened, in
-     * milliseconds since 1970; 0 for a new one. It is later than the present time if the clock was
-     * set back.
+     * Returns the time of the last write before opening, in epoch milliseconds; 0 for a new
+     * journal. It lies in the future if the clock was set back.
      */
     public long latest() {
         return latest;
     }
 
-    /** The journal at this moment. */
+    /** Returns the current state and counters. */
     public JournalStatus status() {
         return log.status(
                 new JournalCounters.Others(
                         writer.forces(), keeper.moved(), keeper.recycled(), recovery));
     }
 
-    /** Confirms what was appended, forces it, and gives the folder back. */
+    /** Writes, forces and confirms pending records, then unlocks the folder. */
     @Override
     public void close() {
         if (!log.close()) {
             return;
         }
-        // The keeper may be waiting for what it wrote.
+        // The keeper may be waiting for its own records.
         writer.stopWaitingForSpace();
         threads.stop();
         try {
@@ -301,12 +298,12 @@ public final class Journal implements AutoCloseable {
         return RecordFormat.segment(position);
     }
 
-    /** Does what the keeper would do. */
+    /** Runs one pass of the keeper on the calling thread. */
     void keep() {
         keeper.pass();
     }
 
-    private void release(long[] positions, SyncLevel level, AppendListener done, boolean wait) {
+    private void release(long[] positions, SyncLevel level, AppendListener listener, boolean wait) {
         if (positions.length < 1 || positions.length > MAX_RELEASE) {
             throw new IllegalArgumentException(
                     "positions must be 1 to " + MAX_RELEASE + ", were " + positions.length);
@@ -317,8 +314,8 @@ public final class Journal implements AutoCloseable {
             log.release(part, level, AppendListener.IGNORED, wait);
             from += ONE_RELEASE;
         }
-        // What is safe is so in order, so the last one speaks for all.
-        log.release(Arrays.copyOfRange(positions, from, positions.length), level, done, wait);
+        // Records become durable in order, so the last confirmation covers all parts.
+        log.release(Arrays.copyOfRange(positions, from, positions.length), level, listener, wait);
     }
 
     private void close(Segment segment) {
@@ -345,7 +342,7 @@ public final class Journal implements AutoCloseable {
         try {
             lock.close();
         } catch (IOException e) {
-            LOG.log(Logger.Level.WARNING, "cannot give back " + disk.name(), e);
+            LOG.log(Logger.Level.WARNING, "cannot unlock " + disk.name(), e);
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Looks at the journal of a stopped node from the command line, and repairs it.
+ * The command line that inspects and repairs the journal of a stopped node.
  *
  * <pre>
  * verify FOLDER            says whether everything is as it was written
@@ -28,8 +28,7 @@ import java.util.List;
  * repair FOLDER [--yes]    says what a repair would do; does it with --yes
  * </pre>
  *
- * <p>Exit codes: 0 all is well, or repaired; 1 damaged; 2 wrong arguments; 3 it cannot be looked
- * at.
+ * <p>Exit codes: 0 intact or repaired; 1 damaged; 2 wrong arguments; 3 unreadable.
  */
 public final class JournalCommand {
 
@@ -103,7 +102,7 @@ public final class JournalCommand {
     private int verify() throws IOException {
         List<Segment> opened = new ArrayList<>();
         try {
-            JournalScan survey = JournalScan.of(disk, opened);
+            JournalScan scan = JournalScan.of(disk, opened);
             for (Segment segment : opened) {
                 out.printf(
                         "%s  %,d bytes, records %,d, of them live %,d%n",
@@ -112,11 +111,11 @@ public final class JournalCommand {
                         segment.records(),
                         segment.liveRecords());
             }
-            if (survey != null && survey.tornBytes() > 0) {
+            if (scan != null && scan.tornBytes() > 0) {
                 out.printf(
                         "%s at %d: %,d bytes behind the last good record were never confirmed;"
                                 + " the next start drops them.%n",
-                        survey.head().name(), survey.end(), survey.tornBytes());
+                        scan.head().name(), scan.end(), scan.tornBytes());
             }
             out.println("The journal is as it was written.");
             return OK;

@@ -10,9 +10,9 @@ import java.lang.System.Logger;
 import java.time.Duration;
 
 /**
- * The two threads of a journal.
+ * The writer thread and the keeper thread of a journal.
  *
- * <p><b>Threads.</b> {@link #start} and {@link #stop} are for one thread.
+ * <p><b>Threads.</b> {@link #start} and {@link #stop} must not run concurrently.
  */
 final class JournalThreads {
 
@@ -51,7 +51,7 @@ final class JournalThreads {
         keeperThread.start();
     }
 
-    /** Ends the threads; what waits then is left to the caller. */
+    /** Stops the threads. The caller must write any pending records. */
     void stop() {
         stopped = true;
         if (started) {
@@ -76,7 +76,7 @@ final class JournalThreads {
             if (keeper.pass() || !keeper.hasWork()) {
                 keeperThread.await(() -> !stopped && !keeper.hasWork(), Duration.ZERO, IDLE_WAIT);
             } else {
-                // There is work that cannot be done now, such as with a segment that is read.
+                // The work is blocked for now, for example by a reader that pins a segment.
                 keeperThread.await(() -> !stopped, Duration.ZERO, BLOCKED);
             }
         }

@@ -7,40 +7,36 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text that clients chose, as a log prints it: on one line, without control characters, and bounded
- * in length. Otherwise an id with a line break would begin a line of its own, which reads like one
- * of the node's.
+ * Makes client-supplied text safe to log: one line, no control characters, limited length.
+ * Otherwise an id with a line break could forge a log line.
  *
  * <pre>{@code
  * LOG.log(Level.WARNING, "subscription ''{0}'' is slow", LogText.of(id));
  * LOG.log(Level.WARNING, "subscription '" + LogText.of(id) + "' failed", LogText.of(failure));
  * }</pre>
- *
- * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class LogText {
 
-    /** The characters that are printed of a text. */
+    /** The maximum number of printed characters of a text. */
     static final int MAX_LENGTH = 200;
 
-    /** The characters that are printed of the message of a failure. */
+    /** The maximum number of printed characters of an exception message. */
     static final int MAX_MESSAGE_LENGTH = 2_000;
 
     private LogText() {}
 
     /**
-     * A value as text: control characters, line separators and characters that turn the direction
-     * of writing are escaped ({@code \n}, {@code \u001b}); what is longer than 200 characters is
-     * cut, with its length behind it.
+     * Returns a value as text, with control characters, line separators and direction overrides
+     * escaped. Text beyond 200 characters is cut, and its length is appended.
      */
     public static String of(@Nullable Object value) {
         return text(String.valueOf(value), MAX_LENGTH);
     }
 
     /**
-     * A failure whose message, and those of its causes, are printed like text. It is the failure
-     * itself if there is nothing to escape; otherwise one that prints the same class names and
-     * stack traces.
+     * Returns a failure with its messages escaped, including those of causes. The result is the
+     * argument if nothing needs escaping, or else a copy that prints the same class names and stack
+     * traces.
      */
     public static Throwable of(Throwable failure) {
         return isPlain(failure, seen()) ? failure : new Printed(failure, seen());
@@ -112,7 +108,9 @@ public final class LogText {
         private final String text;
 
         /**
-         * @param seen the failures that are printed already; they can be causes of each other
+         * Copies a failure.
+         *
+         * @param seen the failures copied so far, because causes can form a cycle
          */
         Printed(Throwable failure, Set<Throwable> seen) {
             super(null, cause(failure, seen), true, true);

@@ -5,10 +5,10 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes that one system keeps on the heap, as a part of the {@link MemoryBudget}. A system that
- * keeps many small things books them in lots, since all systems share one counter.
+ * One system's share of the {@link MemoryBudget}. Book many small objects in bulk, because all
+ * systems share one counter.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class MemoryAccount {
 
@@ -19,21 +19,23 @@ public final class MemoryAccount {
     private final LongAdder used = new LongAdder();
 
     /**
-     * @param most the bytes that all accounts may use while this one takes more
+     * Creates an account.
+     *
+     * @param ceiling the total usage up to which this account may reserve
      */
-    MemoryAccount(MemoryBudget budget, String name, long most, @Nullable Reclaimer reclaimer) {
+    MemoryAccount(MemoryBudget budget, String name, long ceiling, @Nullable Reclaimer reclaimer) {
         this.budget = budget;
         this.name = name;
-        this.ceiling = most;
+        this.ceiling = ceiling;
         this.reclaimer = reclaimer;
     }
 
-    /** The name that metrics and health show. */
+    /** Returns the name shown in metrics and health. */
     public String name() {
         return name;
     }
 
-    /** The bytes that are booked. */
+    /** Returns the booked bytes. */
     public long used() {
         return used.sum();
     }
@@ -51,13 +53,13 @@ public final class MemoryAccount {
         return fits;
     }
 
-    /** Books bytes that are kept whether or not they fit. */
+    /** Books bytes even if they exceed the budget. */
     public void add(long bytes) {
         budget.add(bytes);
         used.add(bytes);
     }
 
-    /** Returns bytes that were booked. */
+    /** Releases booked bytes. */
     public void release(long bytes) {
         used.add(-bytes);
         budget.release(bytes);

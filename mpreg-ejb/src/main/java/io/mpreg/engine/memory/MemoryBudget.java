@@ -16,31 +16,31 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * The bytes that a node may keep on the heap for its users: cached values, messages that wait for
- * subscribers, backlog, replies. Each system books what it keeps on an {@link MemoryAccount}.
+ * The heap that a node may use for user data: cached values, undelivered messages, backlog and
+ * replies. Each system books its usage on a {@link MemoryAccount}.
  *
- * <p>Accounts that can give memory back, such as that of the cache, use at most nine tenths of the
- * budget. When the budget is used up to there, they are asked to give back a tenth, so that the
- * others find room. What does not fit is refused with {@link #refusal}.
+ * <p>Reclaimable accounts, such as the cache's, may fill nine tenths of the budget. At that level
+ * they are asked to free a tenth, so that other accounts find room. A request that does not fit is
+ * refused with {@link #refusal}.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class MemoryBudget {
 
-    /** Gives memory back. */
+    /** Frees memory on demand. */
     @FunctionalInterface
     public interface Reclaimer {
 
         /**
-         * Gives back about that many bytes, if there are as many, and releases them on its account.
-         * Runs on a worker that holds no lock.
+         * Frees about this many bytes and releases them on the account. Runs on a worker with no
+         * lock held.
          */
         void reclaim(long bytes);
     }
 
     private static final Logger LOG = System.getLogger(MemoryBudget.class.getName());
 
-    /** When a request that was refused may be repeated. */
+    /** The retry delay advised with a refusal. */
     private static final long RETRY_AFTER_MS = 250;
 
     private final long limit;
@@ -53,8 +53,10 @@ public final class MemoryBudget {
     private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
 
     /**
-     * @param limit the bytes that all accounts together may use
-     * @param workers where memory is given back
+     * Creates a budget.
+     *
+     * @param limit the limit for all accounts together, in bytes
+     * @param workers runs the reclaimers
      */
     public MemoryBudget(long limit, Executor workers) {
         if (limit < 1) {
@@ -65,7 +67,7 @@ public final class MemoryBudget {
         this.workers = workers;
     }
 
-    /** A budget without a limit, for a system on its own. */
+    /** Returns an unlimited budget, for a system that runs alone. */
     public static MemoryBudget unlimited() {
         return new MemoryBudget(Long.MAX_VALUE, Runnable::run);
     }
@@ -75,7 +77,7 @@ public final class MemoryBudget {
         return open(new MemoryAccount(this, name, limit, null));
     }
 
-    /** Opens an account for bytes that can be given back at any time. */
+    /** Opens an account whose bytes can be reclaimed at any time. */
     public MemoryAccount account(String name, Reclaimer reclaimer) {
         return open(new MemoryAccount(this, name, highWater, reclaimer));
     }
@@ -86,33 +88,33 @@ public final class MemoryBudget {
         return account;
     }
 
-    /** The bytes that all accounts together may use. */
+    /** Returns the limit for all accounts together, in bytes. */
     public long limit() {
         return limit;
     }
 
-    /** The bytes that all accounts together use. */
+    /** Returns the bytes that all accounts use. */
     public long used() {
         return used.get();
     }
 
-    /** How many reservations were refused since the start. */
+    /** Returns the number of refused reservations. */
     public long refused() {
         return refused.sum();
     }
 
-    /** Whether the budget is used up to where requests may soon be refused. */
+    /** Returns whether the budget is nearly exhausted. */
     public boolean isShort() {
         return used.get() > highWater;
     }
 
-    /** Tells the names of all accounts, those to come included; some may be told twice. */
+    /** Reports the names of all present and future accounts, possibly more than once. */
     public void onAccount(Consumer<String> observer) {
         observers.add(observer);
         accounts.forEach(account -> observer.accept(account.name()));
     }
 
-    /** The bytes that the accounts of a name use. */
+    /** Returns the bytes used by the accounts with a name. */
     public long used(String name) {
         long used = 0;
         for (MemoryAccount account : accounts) {
@@ -121,7 +123,7 @@ public final class MemoryBudget {
         return used;
     }
 
-    /** The bytes that each account uses, by its name. */
+    /** Returns the used bytes by account name. */
     public Map<String, Long> usedByAccount() {
         Map<String, Long> all = new TreeMap<>();
         accounts.forEach(account -> all.merge(account.name(), account.used(), Long::sum));
@@ -129,9 +131,9 @@ public final class MemoryBudget {
     }
 
     /**
-     * The failure of a request whose bytes do not fit.
+     * Creates the error for a request that does not fit.
      *
-     * @param what names what was to be kept, such as "the message"
+     * @param what the data that was to be kept, such as "the message"
      */
     public MpregException refusal(String what) {
         return MpregLimitException.refusal(
@@ -145,13 +147,13 @@ public final class MemoryBudget {
                 RETRY_AFTER_MS);
     }
 
-    /** Takes bytes unless more than {@code most} would be used then. */
-    boolean reserve(long bytes, long most) {
+    /** Books bytes unless the total would exceed {@code ceiling}. */
+    boolean reserve(long bytes, long ceiling) {
         long now = used.addAndGet(bytes);
         if (now > highWater) {
             reclaimLater();
         }
-        if (now <= most) {
+        if (now <= ceiling) {
             return true;
         }
         used.addAndGet(-bytes);
@@ -159,7 +161,7 @@ public final class MemoryBudget {
         return false;
     }
 
-    /** Takes bytes, whatever is used. */
+    /** Books bytes regardless of the limit. */
     void add(long bytes) {
         if (used.addAndGet(bytes) > highWater) {
             reclaimLater();
@@ -175,9 +177,9 @@ public final class MemoryBudget {
             try {
                 workers.execute(this::reclaim);
             } catch (RejectedExecutionException | OutOfMemoryError e) {
-                // The latter, too, says that there is no thread.
+                // An OutOfMemoryError here also means that no thread is available.
                 reclaiming.set(false);
-                LOG.log(Level.DEBUG, "no worker to give memory back", e);
+                LOG.log(Level.DEBUG, "no worker to reclaim memory", e);
             }
         }
     }

@@ -6,18 +6,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened at one station of a message's way, as cheaply as it can be noted: ids are
- * turned into text only when somebody reads them.
+ * One step in the life of a message or call. Ids become text only when read, which keeps recording
+ * cheap.
  *
- * @param trackingId what it happened to; its text is its id
- * @param correlationId what ties it to others; its text is the id
+ * @param trackingId the subject; its {@code toString} is the id
+ * @param correlationId the link to related events; its {@code toString} is the id
  * @param type lower-case words with dots, such as {@code queue.acknowledged}
- * @param system where it happened
- * @param target the system it went to, where it crossed from one to another
- * @param topic the topic, if there is one
- * @param latencyNanos how long it took; 0 where that means nothing
- * @param success whether it went well
- * @param details facts by name
+ * @param system the reporting system
+ * @param target the receiving system, if the event crosses systems
+ * @param topic the topic, if any
+ * @param latencyNanos the duration; 0 if not applicable
+ * @param success whether the step succeeded
+ * @param details further facts by name
  */
 public record Event(
         Object trackingId,
@@ -31,7 +31,7 @@ public record Event(
         Map<String, String> details)
         implements RingEntry {
 
-    /** An event without target, latency and details. */
+    /** Creates a successful event without target, latency or details. */
     public static Event of(
             MpregSystem system,
             String type,

@@ -13,26 +13,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last events, bounded in number and in bytes.
+ * A ring buffer of the latest events, bounded in count and bytes.
  *
- * <p>A slot has a stamp: 0 while it is empty, twice the event's number plus 2 while it holds one,
- * and an odd number while somebody writes to it. Writers take slots by their stamps, so that they
- * need not look at what was there; readers look at the stamp before and after.
+ * <p>Each slot has a stamp: 0 when empty, twice the event's sequence plus 2 when full, and odd
+ * during a write. Writers claim a slot by its stamp, so they never read the old event. Readers
+ * check the stamp before and after reading.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; lock-free.
+ * <p><b>Threads.</b> Thread-safe and lock-free.
  */
 final class EventRing {
 
-    /** What an event takes beside its texts: the objects, headers and references. */
+    /** The estimated size of an event without its texts. */
     private static final int BASE_BYTES = 160;
 
-    /** What an event takes that is one of many, with an id of usual length. */
+    /** The estimated size of an event in a run, with an id of usual length. */
     private static final int MEMBER_BYTES = 128;
 
-    /** How many runs fit at least into a ring that takes them. */
+    /** The number of runs that must fit for the ring to accept runs. */
     private static final int MIN_RUNS = 16;
 
-    /** How many events pass between two looks at the bytes, unless one is large. */
+    /** Events between two checks of the byte limit; a large event is checked at once. */
     private static final int CHECK_EVERY = 64;
 
     private static final int SIZE_CACHE_SLOTS = 16;
@@ -53,8 +53,8 @@ final class EventRing {
     private final LongAdder bytes = new LongAdder();
 
     /**
-     * The sizes of details that were seen of late, each at a place of its own; any thread's,
-     * immutable, and so without order.
+     * Sizes of recent detail maps. Entries are immutable, so threads share them without
+     * synchronization.
      */
     private final @Nullable Sized[] sizeCache = new Sized[SIZE_CACHE_SLOTS];
 
@@ -72,12 +72,12 @@ final class EventRing {
         put(reserve(1), event, clock.millis());
     }
 
-    /** Takes places for events; returns the first one. A place that stays empty does no harm. */
+    /** Reserves places for events and returns the first. A place may stay empty. */
     long reserve(int count) {
         return next.getAndAdd(count);
     }
 
-    /** Puts an event of that time at a reserved place. */
+    /** Stores an event at a reserved place. */
     void put(long place, Event event, long now) {
         int size = size(event);
         put(place, 1, now, size, event, 0);
@@ -86,22 +86,19 @@ final class EventRing {
         }
     }
 
-    /** Whether the ring is large enough for runs of so many events. */
+    /** Returns whether the ring is large enough for runs of this length. */
     boolean takesRunsOf(int count) {
         return count * MIN_RUNS <= capacity && (long) count * MEMBER_BYTES * MIN_RUNS <= maxBytes;
     }
 
-    /**
-     * Puts a run at the first of the places that were reserved for its events, as many as it may
-     * have.
-     */
+    /** Stores a run at the first of the places reserved for its full capacity. */
     void put(long place, EventRun run, long now) {
         int count = run.capacity();
         int size = BASE_BYTES + count * MEMBER_BYTES;
         if (!run.details().isEmpty()) {
             size += (int) Math.min(LARGE, size(run.details()));
         }
-        // What was at the other places a round ago would outlive its time there.
+        // Clear the other places, or their events from the previous lap would survive.
         int gone = 0;
         int slot = slot(place);
         for (int i = 1; i < count; i++) {
@@ -114,7 +111,7 @@ final class EventRing {
         }
     }
 
-    /** The events that pass the test, the oldest first. */
+    /** Returns the matching events, oldest first. */
     List<RecordedEvent> select(Predicate<Event> test) {
         List<RecordedEvent> found = new ArrayList<>();
         for (int slot = 0; slot < capacity; slot++) {
@@ -124,7 +121,7 @@ final class EventRing {
         return found;
     }
 
-    /** How many places for events were ever taken. */
+    /** Returns the number of places ever reserved. */
     long total() {
         return next.get();
     }
@@ -133,7 +130,7 @@ final class EventRing {
         return bytes.sum();
     }
 
-    /** How many places were taken from that one on. */
+    /** Returns the number of places reserved from a given place on. */
     long since(long place) {
         return next.get() - place;
     }
@@ -184,12 +181,12 @@ final class EventRing {
             long mine = 2 * sequence + 2;
             long before = (long) STAMP.getAcquire(stamps, slot);
             if (before > mine) {
-                // A whole round overtook this writer: what it has is out of date.
+                // Other writers are a full lap ahead, so this event is out of date.
                 bytes.add(freed);
                 return;
             }
             if (isWriting(before)) {
-                // This writer is a whole round ahead of another one: it goes to the next slot.
+                // A writer of the previous lap still holds the slot; take a new one.
                 sequence = next.getAndAdd(count);
                 continue;
             }
@@ -228,7 +225,9 @@ final class EventRing {
         return size;
     }
 
-    /* Returns how many bytes are free then, which are still to be counted. */
+    /*
+     * Empties a slot and returns the freed bytes, which the caller must subtract.
+     */
     private int empty(int slot, long sequence) {
         long stamp = (long) STAMP.getAcquire(stamps, slot);
         if (stamp == 0
@@ -260,7 +259,9 @@ final class EventRing {
         return (int) Math.min(Integer.MAX_VALUE, size);
     }
 
-    /* Those who note very often have the same details each time. */
+    /*
+     * Frequent events reuse one detail map, so its size is cached.
+     */
     private long size(Map<String, String> details) {
         int place = System.identityHashCode(details) & SIZE_CACHE_SLOTS - 1;
         Sized last = sizeCache[place];

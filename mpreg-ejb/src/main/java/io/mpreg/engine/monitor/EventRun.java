@@ -7,11 +7,10 @@ import java.lang.invoke.VarHandle;
 import java.util.Map;
 
 /**
- * Events of one sort that follow each other at once, in the space of a few references and numbers
- * each: an {@link Event} is made of one when somebody reads it. All went well, or none did, and
- * none has a target.
+ * A compact sequence of events with the same type, system, outcome and details, and no target. An
+ * {@link Event} object is created only on reading.
  *
- * <p><b>Threads.</b> One thread adds at a time; any thread reads what was added so far.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers.
  */
 public final class EventRun implements RingEntry {
 
@@ -35,27 +34,12 @@ public final class EventRun implements RingEntry {
     private final long[] numbers;
     private int size;
 
-    /**
-     * A run of events that all went well.
-     *
-     * @param type lower-case words with dots, of every event
-     * @param system where they happen
-     * @param details facts by name, of every event
-     * @param capacity how many events there may be
-     */
+    /** Creates an empty run of successful events; see {@link Event} for the parameters. */
     public EventRun(String type, MpregSystem system, Map<String, String> details, int capacity) {
         this(type, system, true, details, capacity);
     }
 
-    /**
-     * A run of events of which all went well, or none did.
-     *
-     * @param type lower-case words with dots, of every event
-     * @param system where they happen
-     * @param success whether they went well
-     * @param details facts by name, of every event
-     * @param capacity how many events there may be
-     */
+    /** Creates an empty run; see {@link Event} for the parameters. */
     public EventRun(
             String type,
             MpregSystem system,
@@ -81,9 +65,9 @@ public final class EventRun implements RingEntry {
     }
 
     /**
-     * The same events at the same time with other details, in no space of its own.
+     * Returns a run with other details that shares this run's storage.
      *
-     * @throws IllegalStateException if this one is still to get some
+     * @throws IllegalStateException if this run is not full
      */
     public EventRun with(Map<String, String> others) {
         if (size() < capacity()) {
@@ -92,18 +76,16 @@ public final class EventRun implements RingEntry {
         return new EventRun(this, others);
     }
 
-    /** Whether that event happened to the very same, at that time. */
+    /** Returns whether an event has this time and this very tracking id object. */
     public boolean isAbout(int index, Object trackingId, long millis) {
         return references[REFERENCES * index] == trackingId && millis(index) == millis;
     }
 
     /**
-     * Adds an event; there must be room. Readers see it from now on.
+     * Adds an event, which readers see at once. The run must have room. See {@link Event} for the
+     * other parameters.
      *
-     * @param trackingId what it happened to; its text is its id
-     * @param correlationId what ties it to others; its text is the id
-     * @param millis when it happened, in milliseconds since 1970
-     * @param latencyNanos how long it took; 0 where that means nothing
+     * @param millis the time in epoch milliseconds
      */
     public void add(
             Object trackingId,
@@ -121,12 +103,10 @@ public final class EventRun implements RingEntry {
         SIZE.setRelease(this, at + 1);
     }
 
-    /** How many events there are. */
     public int size() {
         return (int) SIZE.getAcquire(this);
     }
 
-    /** How many events there may be. */
     public int capacity() {
         return numbers.length / NUMBERS;
     }
@@ -143,12 +123,12 @@ public final class EventRun implements RingEntry {
         return success;
     }
 
-    /** The facts by name that are those of every event. */
+    /** Returns the details that all events share. */
     public Map<String, String> details() {
         return details;
     }
 
-    /** When an event happened, in milliseconds since 1970. */
+    /** Returns an event's time in epoch milliseconds. */
     public long millis(int index) {
         return numbers[NUMBERS * index];
     }
@@ -157,7 +137,6 @@ public final class EventRun implements RingEntry {
         return numbers[NUMBERS * index + 1];
     }
 
-    /** An event that was added. */
     public Event event(int index) {
         int reference = REFERENCES * index;
         return new Event(

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The arithmetic of health. A system is judged by its operations of the last minute, if there are
- * enough of them; one that has little to do is well. <b>Not</b> safe for use by several threads.
+ * Computes health scores from the operations of the last minute. A system with few operations is
+ * healthy.
+ *
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class HealthCalculator {
 
-    /** The fewest operations that are judged: with fewer, the 95th percentile is the slowest. */
+    /** The minimum sample; in a smaller one the 95th percentile is simply the slowest operation. */
     static final int MIN_OPERATIONS = 20;
 
     private static final double HEALTHY = 0.8;
@@ -37,7 +39,7 @@ final class HealthCalculator {
         double p95Ms = reading.p95() / NANOS_PER_MILLI;
         double score = 1;
         if (reading.recent() >= MIN_OPERATIONS) {
-            // The time of a call is that of its function: one that is too slow fails by time-out.
+            // A call's latency is that of its function; a slow function shows up as a timeout.
             score = score(reading.errorRate(), system == MpregSystem.RPC ? 0 : p95Ms);
             sum += score;
             judged++;
@@ -53,9 +55,9 @@ final class HealthCalculator {
     }
 
     /**
-     * The health of the node.
+     * Returns the node's health.
      *
-     * @param shortages what the node is short of; any of them degrades it
+     * @param shortages the scarce resources; each one degrades the node
      */
     HealthReport report(List<String> shortages) {
         Map<HealthStatus, Integer> counts = new EnumMap<>(HealthStatus.class);
@@ -74,7 +76,9 @@ final class HealthCalculator {
         return new HealthReport(status, score, Map.copyOf(systems), Map.copyOf(counts), shortages);
     }
 
-    /* The weights are no binary fractions: without a margin 1 - 0.4 would fall below 0.6. */
+    /*
+     * Maps a score to a status. A margin keeps rounding from pushing 1 - 0.4 below 0.6.
+     */
     static HealthStatus status(double score) {
         double shown = score + 1e-9;
         if (shown >= HEALTHY) {

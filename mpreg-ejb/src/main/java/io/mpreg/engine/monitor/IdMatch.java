@@ -3,7 +3,7 @@ package io.mpreg.engine.monitor;
 import io.mpreg.api.Ulid;
 import org.jspecify.annotations.Nullable;
 
-/** Compares ids by their text, without making the text of a ULID. */
+/** Compares ids as text, without formatting ULIDs. */
 final class IdMatch {
 
     private final String text;

@@ -15,7 +15,7 @@ import org.HdrHistogram.Recorder;
  */
 final class Meter {
 
-    /** How many intervals the window has; a minute at the default interval. */
+    /** Intervals per window; a minute at the default interval. */
     static final int WINDOW = 12;
 
     private static final long MAX_NANOS = Duration.ofHours(1).toNanos();
@@ -51,7 +51,7 @@ final class Meter {
         }
     }
 
-    /** Adds operations that somebody else counts. */
+    /** Adds an external counter of operations. */
     void alsoCounts(LongSupplier more) {
         externalCounts.add(more);
     }

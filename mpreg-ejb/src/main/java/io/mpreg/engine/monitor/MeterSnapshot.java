@@ -1,16 +1,16 @@
 package io.mpreg.engine.monitor;
 
 /**
- * What a meter shows.
+ * The figures of a meter. Latencies are in nanoseconds and cover the last minute.
  *
- * @param operations how many there were since the start
- * @param errors how many of these failed
- * @param rate how many there were per second in the last full interval
- * @param recent how many there were in the last minute
- * @param errorRate the share that failed in the last minute, 0 to 1
- * @param p50 the median latency of the last minute, in nanoseconds
- * @param p95 the latency that 95 of 100 stayed below
- * @param p99 the latency that 99 of 100 stayed below
+ * @param operations operations since the start
+ * @param errors failures since the start
+ * @param rate operations per second in the last full interval
+ * @param recent operations in the last minute
+ * @param errorRate the share of failures in the last minute, 0 to 1
+ * @param p50 the median latency
+ * @param p95 the 95th percentile
+ * @param p99 the 99th percentile
  */
 record MeterSnapshot(
         long operations,

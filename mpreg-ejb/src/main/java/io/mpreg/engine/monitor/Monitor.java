@@ -4,13 +4,13 @@ import io.mpreg.api.MpregSystem;
 import java.util.function.LongSupplier;
 
 /**
- * Takes note of what happens.
+ * Records events.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; noting never blocks.
+ * <p><b>Threads.</b> Thread-safe. Recording never blocks.
  */
 public interface Monitor {
 
-    /** A monitor that takes no note of anything. */
+    /** A monitor that records nothing. */
     Monitor OFF =
             new Monitor() {
                 @Override
@@ -22,73 +22,66 @@ public interface Monitor {
                 public void record(Event event) {}
             };
 
-    /** Whether events of a system are taken note of; ask before building one. */
+    /** Returns whether a system's events are recorded. Check this before building an event. */
     boolean watches(MpregSystem system);
 
-    /** Takes note of an event. */
+    /** Counts and stores an event. */
     void record(Event event);
 
     /**
-     * Remembers an event that is counted elsewhere: {@link #counts}.
+     * Stores an event that is counted through {@link #counts}.
      *
-     * @param millis when it happened, in milliseconds since 1970
+     * @param millis the time in epoch milliseconds
      */
     default void remember(Event event, long millis) {
         record(event);
     }
 
     /**
-     * Learns of operations that are counted by somebody else, so that what happens very often is
-     * counted once; all of them went well.
+     * Registers a system's own counter of successful operations, so that frequent operations are
+     * counted only once.
      *
-     * @param operations how many there were since the start; never less than before
+     * @param operations the total since the start; must never decrease
      */
     default void counts(MpregSystem system, LongSupplier operations) {}
 
     /**
-     * Takes places in the order of events for some that are about to happen, so that each stands
-     * before what it causes although all are counted at once afterwards.
+     * Reserves consecutive places for upcoming events, so that each precedes its effects although
+     * all are counted later. The events must have no target.
      *
-     * @param system whose events they will be; they must have no target
-     * @param count how many
-     * @return the first place, the others follow it; negative where events are to be {@linkplain
-     *     #record recorded} one by one
+     * @return the first place; negative if the events must be {@linkplain #record recorded} one by
+     *     one
      */
     default long reserve(MpregSystem system, int count) {
         return -1;
     }
 
     /**
-     * Remembers an event at a place that was reserved for it; it is still to be counted.
+     * Stores an event at a reserved place without counting it.
      *
-     * @param millis when it happened, in milliseconds since 1970
+     * @param millis the time in epoch milliseconds
      */
     default void place(long place, Event event, long millis) {}
 
     /**
-     * How many places were taken from that one on, which was the next one when others before it
-     * were reserved: 0 if nothing else was noted since.
+     * Returns the number of places reserved from a given place on. For the place just after a
+     * reservation, 0 means that nothing was recorded since.
      */
     default long since(long place) {
         return Long.MAX_VALUE;
     }
 
     /**
-     * Remembers the events of a run at places that were reserved for them, as many as it may have:
-     * those that it has and those that it will get. They are still to be counted.
+     * Stores a run, with its present and future events, at the places reserved for its capacity.
+     * The events are not counted yet.
      *
-     * @param millis when the first one happens, in milliseconds since 1970
+     * @param millis the first event's time in epoch milliseconds
      */
     default void place(long place, EventRun run, long millis) {}
 
-    /** Counts the events of a run, which gets no more of them. */
+    /** Counts the events of a finished run. */
     default void countAll(EventRun run) {}
 
-    /**
-     * Counts events that were placed.
-     *
-     * @param events all of one type and system
-     * @param count how many of them, from the first one on
-     */
+    /** Counts the first {@code count} placed events, which must share one type and system. */
     default void countAll(Event[] events, int count) {}
 }

@@ -1,11 +1,11 @@
 package io.mpreg.engine.monitor;
 
-/** How much of a system's events is taken note of. */
+/** The level of detail at which a system is monitored. */
 public enum MonitorLevel {
-    /** Nothing; costs nothing. */
+    /** Nothing is counted or stored. */
     OFF,
-    /** Everything is counted; only failures are remembered. */
+    /** All events are counted; only failures are stored. */
     ERRORS,
-    /** Everything is counted and remembered. */
+    /** All events are counted and stored. */
     ALL
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Reads what the monitor of this node remembers. */
+/** The monitor API over the stored events and meters of this node. */
 final class MonitorReader implements MonitorClient {
 
     private static final double NANOS_PER_MILLI = 1e6;

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What the monitor remembers, and of whom.
+ * The capacity and detail of the monitor.
  *
- * @param capacity how many events are remembered
- * @param maxBytes about how many bytes these events may take
- * @param levels how much is noted of each system; {@link MonitorLevel#ALL} of those left out
- * @param sampling the share of correlations, 0 to 1, whose events are remembered, by system; 1 for
- *     those left out. All are counted
- * @param interval how often rates are taken
+ * @param capacity the number of stored events
+ * @param maxBytes their approximate size limit
+ * @param levels the level of each system; {@link MonitorLevel#ALL} if absent
+ * @param sampling the share of correlations to store for each system, 0 to 1; 1 if absent. All
+ *     events are counted regardless
+ * @param interval the interval over which rates are measured
  */
 public record MonitorSettings(
         int capacity,
@@ -52,19 +52,18 @@ public record MonitorSettings(
         }
     }
 
-    /** 50 000 events in 32 MiB, everything of every system, rates over 5 s. */
     public static MonitorSettings defaults() {
         return new MonitorSettings(50_000, 32L << 20, Map.of(), Map.of(), Duration.ofSeconds(5));
     }
 
-    /** The same with another level for one system. */
+    /** Returns a copy with another level for one system. */
     public MonitorSettings level(MpregSystem system, MonitorLevel level) {
         Map<MpregSystem, MonitorLevel> more = new java.util.HashMap<>(levels);
         more.put(system, level);
         return new MonitorSettings(capacity, maxBytes, more, sampling, interval);
     }
 
-    /** The same with another share of remembered correlations for one system. */
+    /** Returns a copy with another sampling share for one system. */
     public MonitorSettings sampling(MpregSystem system, double share) {
         Map<MpregSystem, Double> more = new java.util.HashMap<>(sampling);
         more.put(system, share);

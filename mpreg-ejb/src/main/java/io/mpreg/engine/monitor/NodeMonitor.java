@@ -15,14 +15,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The monitor of one node: a ring of the last events, and meters.
+ * The monitor of one node: a ring of the latest events, and meters.
  *
  * <p>An event counts as an operation of its system unless its type ends in {@code .started} or
- * {@code .progress}, which only announce one; it counts as an error as well if it did not succeed.
- * Messages ({@code message.*}) count for pub/sub whoever notes them. An event with a target counts
- * as an interaction of the two systems besides.
+ * {@code .progress}. A failed operation also counts as an error. {@code message.*} events always
+ * count for pub/sub. An event with a target also counts as an interaction of two systems.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; {@link #record} takes no lock.
+ * <p><b>Threads.</b> Thread-safe. {@link #record} takes no lock.
  */
 public final class NodeMonitor implements Monitor, AutoCloseable {
 
@@ -130,21 +129,20 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         }
     }
 
-    /** What applications and operators look at. */
+    /** Returns the view for applications and operators. */
     public MonitorClient client() {
         return client;
     }
 
-    /** A new tracking id for something of a system that has no id of its own. */
+    /** Creates a tracking id for an operation without an id of its own. */
     public String trackingId(MpregSystem system) {
         return system.trackingPrefix() + ulids.next();
     }
 
     /**
-     * Shows a number of somebody else's under that name among the metrics; a later one of the same
-     * name replaces it.
+     * Registers a gauge, replacing any with the same name.
      *
-     * @param value asked on the thread that reads the metrics; must not block
+     * @param value called on the thread that reads the metrics; must not block
      */
     public void gauge(String name, Supplier<? extends Number> value) {
         if (gauges.size() >= MAX_GAUGES && !gauges.containsKey(name)) {
@@ -154,10 +152,10 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     }
 
     /**
-     * Lets the health of the node depend on something that it can run short of.
+     * Registers a resource whose shortage degrades the node's health.
      *
-     * @param shortage says what there is too little of, in words for people; empty while there is
-     *     enough. Asked on the thread that reads the health; must not block
+     * @param shortage describes the shortage, or returns empty. Called on the thread that reads the
+     *     health; must not block
      */
     public void shortage(Supplier<Optional<String>> shortage) {
         shortages.add(shortage);
@@ -167,7 +165,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         return shortages.stream().flatMap(shortage -> shortage.get().stream()).toList();
     }
 
-    /** Ends the taking of notes; what is remembered can still be read. */
+    /** Stops recording. Stored events stay readable. */
     @Override
     public void close() {
         synchronized (ring) {

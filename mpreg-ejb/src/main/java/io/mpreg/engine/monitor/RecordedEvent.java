@@ -1,11 +1,11 @@
 package io.mpreg.engine.monitor;
 
 /**
- * An event in the ring.
+ * An event read from the ring.
  *
- * @param sequence its number; on one node the order of numbers is the causal order
- * @param millis when it was noted
- * @param bytes about what it takes
- * @param event what happened
+ * @param sequence its number; on one node, sequence order is causal order
+ * @param millis the recording time
+ * @param bytes the estimated size
+ * @param event the event
  */
 record RecordedEvent(long sequence, long millis, int bytes, Event event) {}

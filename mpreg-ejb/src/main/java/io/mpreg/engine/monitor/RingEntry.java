@@ -1,4 +1,4 @@
 package io.mpreg.engine.monitor;
 
-/** What a slot of the ring holds. */
+/** The content of a ring slot. */
 sealed interface RingEntry permits Event, EventRun {}

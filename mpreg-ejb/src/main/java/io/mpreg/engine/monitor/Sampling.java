@@ -4,7 +4,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
 
 /**
- * Which events are remembered: a correlation is remembered wholly or not at all.
+ * Selects the events to store. A correlation is stored completely or not at all.
  *
  * <p><b>Threads.</b> Immutable.
  */
@@ -28,7 +28,7 @@ final class Sampling {
         return levels[system.ordinal()];
     }
 
-    /** Whether only a share of a system's correlations is remembered. */
+    /** Returns whether only a share of a system's correlations is stored. */
     boolean isPartial(MpregSystem system) {
         return thresholds[system.ordinal()] < EVERYTHING;
     }

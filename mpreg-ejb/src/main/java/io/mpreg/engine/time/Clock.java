@@ -3,24 +3,24 @@ package io.mpreg.engine.time;
 import java.time.Instant;
 
 /**
- * Where the engine gets the time from.
+ * The engine's source of time.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public interface Clock {
 
-    /** Nanoseconds from an arbitrary origin; never goes back. For measuring. */
+    /** Returns the monotonic clock in nanoseconds, for measuring durations. */
     long nanos();
 
-    /** Milliseconds since 1970. For people and for other machines. */
+    /** Returns the wall clock in epoch milliseconds, for people and other machines. */
     long millis();
 
-    /** The present instant, to the millisecond. */
+    /** Returns the current instant, to the millisecond. */
     default Instant instant() {
         return Instant.ofEpochMilli(millis());
     }
 
-    /** The clock of the machine. */
+    /** Returns the system clock. */
     static Clock system() {
         return SystemClock.INSTANCE;
     }

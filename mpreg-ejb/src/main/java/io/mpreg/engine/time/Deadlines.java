@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Sums of times that stay at the end of time instead of wrapping around: "for ever" is a time that
- * people ask for, as {@code Duration.ofMillis(Long.MAX_VALUE)} or {@code
- * ChronoUnit.FOREVER.getDuration()}.
+ * Time arithmetic that saturates instead of overflowing. Users ask for "forever" with {@code
+ * Duration.ofMillis(Long.MAX_VALUE)} or {@code ChronoUnit.FOREVER.getDuration()}.
  */
 public final class Deadlines {
 
-    /** The time that never comes. */
+    /** A deadline that is never reached. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -18,24 +17,24 @@ public final class Deadlines {
 
     private Deadlines() {}
 
-    /** The time so long after another one, both in the same unit; {@link #NEVER} beyond the end. */
+    /** Adds a delay to a time in the same unit; returns {@link #NEVER} on overflow. */
     public static long after(long time, long wait) {
         long sum = time + wait;
-        // Only two numbers of one sign can pass the end, and the sum has the other sign then.
+        // On overflow the sign of the sum differs from that of both operands.
         return ((time ^ sum) & (wait ^ sum)) >= 0 ? sum : wait > 0 ? NEVER : Long.MIN_VALUE;
     }
 
-    /** The time so long after another one, in milliseconds; {@link #NEVER} beyond the end. */
+    /** Adds a delay to a time in milliseconds; returns {@link #NEVER} on overflow. */
     public static long after(long millis, Duration wait) {
         return after(millis, millis(wait));
     }
 
-    /** A time in milliseconds since 1970; {@link #NEVER} for one that has more than fit. */
+    /** Converts to epoch milliseconds; returns {@link #NEVER} on overflow. */
     public static long millis(Instant time) {
         return millis(Duration.ofSeconds(time.getEpochSecond(), time.getNano()));
     }
 
-    /** The whole milliseconds of a duration; {@link #NEVER} for one that has more than fit. */
+    /** Converts to whole milliseconds; returns {@link #NEVER} on overflow. */
     public static long millis(Duration time) {
         long seconds = time.getSeconds();
         if (seconds > MAX_SECONDS) {

@@ -6,13 +6,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * What a node borrows from its surroundings.
+ * The services that a node gets from its host.
  *
- * @param clock where the time comes from
+ * @param clock the source of time
  * @param timers run short tasks later
- * @param workers run everything that may take long, listeners and functions above all; in a server
- *     its managed executor
- * @param threads make the few threads that live as long as the node
+ * @param workers run long tasks, such as listeners and functions; in a server, the managed executor
+ * @param threads creates the few threads that live as long as the node
  */
 public record Platform(Clock clock, Timers timers, Executor workers, ThreadFactory threads) {
     private static final int INLINE_TASKS = 256;
@@ -24,7 +23,7 @@ public record Platform(Clock clock, Timers timers, Executor workers, ThreadFacto
         Objects.requireNonNull(threads, "threads");
     }
 
-    /** The same with another clock. */
+    /** Returns a copy with another clock. */
     public Platform with(Clock other) {
         return new Platform(other, timers, workers, threads);
     }

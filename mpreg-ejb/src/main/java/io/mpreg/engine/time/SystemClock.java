@@ -1,6 +1,6 @@
 package io.mpreg.engine.time;
 
-/** The clock of the machine. */
+/** The system clock. */
 enum SystemClock implements Clock {
     INSTANCE;
 

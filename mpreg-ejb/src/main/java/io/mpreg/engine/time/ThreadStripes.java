@@ -1,9 +1,9 @@
 package io.mpreg.engine.time;
 
 /**
- * Tells callers apart cheaply, so that each can keep to its own part of a shared structure.
+ * Maps threads to stripes of a shared structure, to reduce contention.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class ThreadStripes {
 
@@ -12,13 +12,13 @@ public final class ThreadStripes {
     private ThreadStripes() {}
 
     /**
-     * A number that stays the same for the calling thread and seldom is that of another one.
+     * Returns the calling thread's fixed stripe, 0 to {@code stripes - 1}. Threads seldom share
+     * one.
      *
-     * @param lanes how many numbers there are, a power of two
-     * @return 0 to {@code lanes - 1}
+     * @param stripes the number of stripes, a power of two
      */
-    public static int current(int lanes) {
+    public static int current(int stripes) {
         int id = (int) Thread.currentThread().getId();
-        return (id * SPREAD >>> 16) & (lanes - 1);
+        return (id * SPREAD >>> 16) & (stripes - 1);
     }
 }

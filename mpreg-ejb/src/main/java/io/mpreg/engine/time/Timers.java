@@ -16,11 +16,7 @@ public interface Timers {
     /** A task that is due later. */
     interface Timer {
 
-        /**
-         * Calls the task off.
-         *
-         * @return false if it ran already or was called off before
-         */
+        /** Cancels the task; returns false if it has already run or was cancelled. */
         boolean cancel();
     }
 }

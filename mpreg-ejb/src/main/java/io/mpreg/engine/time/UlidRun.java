@@ -3,15 +3,14 @@ package io.mpreg.engine.time;
 import io.mpreg.api.Ulid;
 
 /**
- * Makes ULIDs for somebody who makes very many, one after the other: takes a run of them from a
- * {@link UlidSource} now and then. They only go up; those that others take from the source in the
- * same millisecond may stand before or behind them.
+ * Generates ULIDs at a high rate by reserving blocks from a {@link UlidSource}. Its ids ascend, but
+ * are unordered relative to the source's other ids of the same millisecond.
  *
  * <p><b>Threads.</b> Guarded by its owner's lock.
  */
 public final class UlidRun {
 
-    /** How many ids are taken at once. */
+    /** Ids per block. */
     private static final int LENGTH = 64;
 
     private final UlidSource source;
@@ -25,9 +24,9 @@ public final class UlidRun {
     }
 
     /**
-     * An id above all that this run made before.
+     * Returns an id above all earlier ids of this run.
      *
-     * @param now the time in milliseconds since 1970
+     * @param now the time in epoch milliseconds
      */
     public Ulid next(long now) {
         if (left == 0 || now > millis) {

@@ -5,9 +5,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes ULIDs that only go up: within a millisecond, and when the clock goes back, by counting.
+ * Generates ascending ULIDs. Within a millisecond, or when the clock goes back, it increments the
+ * last id.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class UlidSource {
 
@@ -18,32 +19,33 @@ public final class UlidSource {
     private final AtomicReference<Ulid> last = new AtomicReference<>(new Ulid(0, 0));
 
     /**
-     * @param random the source of the random bits; must be safe for use by several threads
+     * Creates a source.
+     *
+     * @param random a thread-safe source of random bits
      */
     public UlidSource(Clock clock, RandomGenerator random) {
         this.clock = clock;
         this.random = random;
     }
 
-    /** An id above all that were made before. */
+    /** Returns an id above all earlier ones. */
     public Ulid next() {
         return next(clock.millis());
     }
 
     /**
-     * An id above all that were made before.
+     * Returns an id above all earlier ones, for a caller that has just read the clock.
      *
-     * @param millis the time, if the caller has just looked at it: in milliseconds since 1970
+     * @param millis the time in epoch milliseconds
      */
     public Ulid next(long millis) {
         return take(millis, 1);
     }
 
     /**
-     * Lets all further ids sort after those of a time, whatever the clock shows: those that were
-     * made before a restart.
+     * Makes all further ids sort after those from before a restart, whatever the clock shows.
      *
-     * @param millis in milliseconds since 1970
+     * @param millis the time of the last old id, in epoch milliseconds
      */
     public void startAfter(long millis) {
         last.accumulateAndGet(
@@ -51,8 +53,8 @@ public final class UlidSource {
     }
 
     /**
-     * The clock for what {@link #startAfter} will be told later: it shows the time of the newest id
-     * while the clock is behind that.
+     * Returns a clock that is never behind the newest id. Use it for the times that {@link
+     * #startAfter} gets after a restart.
      */
     public Clock clock() {
         return new Clock() {
@@ -68,7 +70,7 @@ public final class UlidSource {
         };
     }
 
-    /** Takes so many ids that follow one another; returns the first. */
+    /** Reserves consecutive ids and returns the first. */
     Ulid take(long millis, int count) {
         while (true) {
             Ulid before = last.get();
@@ -80,7 +82,7 @@ public final class UlidSource {
     }
 
     private Ulid fresh(long millis) {
-        // The topmost random bit stays clear, so that counting has room.
+        // The top random bit stays clear to leave room for incrementing.
         return new Ulid(millis << 16 | random.nextLong() & RANDOM_HIGH >>> 1, random.nextLong());
     }
 

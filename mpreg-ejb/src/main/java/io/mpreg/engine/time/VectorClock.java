@@ -6,31 +6,33 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a writer knew: how many writes of each node. Orders facts without comparing the clocks of
- * two machines.
+ * The number of writes of each node that a writer had seen. It orders updates without comparing the
+ * clocks of two machines.
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param counts the number of writes by node; a node that is missing counts 0
+ * @param counts the writes by node; a missing node counts 0
  */
 public record VectorClock(Map<String, Long> counts) {
 
-    /** Knows of nothing. */
+    /** The clock before any write. */
     public static final VectorClock ZERO = new VectorClock(Map.of());
 
-    /** How two clocks stand to each other. */
+    /** The causal order of two clocks. */
     public enum Order {
-        /** Both knew the same. */
+        /** Both have seen the same writes. */
         EQUAL,
-        /** The other one knew all of this and more. */
+        /** The other clock has seen all of these writes and more. */
         BEFORE,
-        /** This one knew all of the other and more. */
+        /** This clock has seen all of the other's writes and more. */
         AFTER,
-        /** Each knew something that the other did not. */
+        /** Each has seen a write that the other has not. */
         CONCURRENT
     }
 
     /**
+     * Copies the counts, dropping zeros.
+     *
      * @throws IllegalArgumentException if a count is negative
      */
     public VectorClock {
@@ -47,24 +49,24 @@ public record VectorClock(Map<String, Long> counts) {
         }
     }
 
-    /** The number of writes of a node. */
+    /** Returns a node's count. */
     public long of(String node) {
         return counts.getOrDefault(node, 0L);
     }
 
-    /** The same with another number for a node. */
+    /** Returns a copy with another count for a node. */
     public VectorClock with(String node, long count) {
         Map<String, Long> changed = new HashMap<>(counts);
         changed.put(node, count);
         return new VectorClock(changed);
     }
 
-    /** The same after one more write of a node. */
+    /** Returns a copy with a node's count incremented. */
     public VectorClock next(String node) {
         return with(node, of(node) + 1);
     }
 
-    /** Knows whatever either knew: the larger count of each node. */
+    /** Returns a clock with the larger count of each node. */
     public VectorClock merge(VectorClock other) {
         if (other.counts.isEmpty() || this == other) {
             return this;
@@ -74,7 +76,7 @@ public record VectorClock(Map<String, Long> counts) {
         return new VectorClock(merged);
     }
 
-    /** How this clock stands to another. */
+    /** Returns this clock's order relative to another. */
     public Order compare(VectorClock other) {
         boolean less = anyAbove(other.counts.keySet(), other, this);
         boolean more = anyAbove(counts.keySet(), this, other);

@@ -20,17 +20,16 @@ public final class Worker {
         thread = threads.newThread(work);
     }
 
-    /** Makes a thread for some work; it does nothing until {@link #start}. */
+    /** Creates a worker that is not started yet. */
     public static Worker of(ThreadFactory threads, Runnable work) {
         return new Worker(threads, work);
     }
 
-    /** Starts the thread. */
     public void start() {
         thread.start();
     }
 
-    /** Ends the worker's waiting, or its next one if it does not wait now; cheap while it works. */
+    /** Wakes the worker if it is parked. The call is cheap while the worker is busy. */
     public void wake() {
         if (waiting) {
             waiting = false;
@@ -39,24 +38,24 @@ public final class Worker {
     }
 
     /**
-     * Waits on the worker's own thread until woken, for a time, or for no reason: the caller looks
-     * again at what it waits for. What a caller of {@link #wake} did before is seen by {@code idle}
-     * or ends the waiting.
+     * Waits on the worker's thread until a wake-up or the timeout. It may return spuriously, so the
+     * caller must check again. Work published before {@link #wake} is either seen by {@code idle}
+     * or ends the wait.
      *
-     * @param idle whether there is still nothing to do
-     * @param spin how long to look again and again before parking
-     * @param most how long to park at most
+     * @param idle checks that there is still no work
+     * @param spin the time to spin before parking
+     * @param timeout the maximum time to park
      */
-    public void await(Idle idle, Duration spin, Duration most) {
+    public void await(Idle idle, Duration spin, Duration timeout) {
         long end = System.nanoTime() + spin.toNanos();
         while (idle.idle()) {
             if (System.nanoTime() - end >= 0) {
                 waiting = true;
                 if (idle.idle()) {
-                    LockSupport.parkNanos(this, most.toNanos());
+                    LockSupport.parkNanos(this, timeout.toNanos());
                 }
                 waiting = false;
-                // An interrupt would make every further parking return at once.
+                // Clear the interrupt, or every later park would return at once.
                 Thread.interrupted();
                 return;
             }
@@ -64,14 +63,10 @@ public final class Worker {
         }
     }
 
-    /**
-     * Waits until the thread has ended; an interrupt of the caller does not end the wait.
-     *
-     * @return false if it has not within that time
-     */
-    public boolean join(Duration most) {
-        long end = System.nanoTime() + most.toNanos();
-        long left = most.toNanos();
+    /** Waits uninterruptibly for the thread to end; returns false on timeout. */
+    public boolean join(Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
+        long left = timeout.toNanos();
         boolean interrupted = false;
         while (thread.isAlive() && left > 0) {
             try {
@@ -87,7 +82,7 @@ public final class Worker {
         return !thread.isAlive();
     }
 
-    /** A look at whether there is work, without any. */
+    /** A check for the absence of work, without side effects. */
     @FunctionalInterface
     public interface Idle {
         boolean idle();

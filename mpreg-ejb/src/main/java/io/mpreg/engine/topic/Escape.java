@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Any text as one segment of a topic, and back: what may not stand there is percent-escaped. */
+/** Percent-escapes any text into one topic segment, and back. */
 public final class Escape {
 
     private static final String EMPTY = "%";
 
     private Escape() {}
 
-    /** The text as one valid segment. The empty text becomes a lone percent sign. */
+    /** Escapes a text. The empty text becomes a lone percent sign. */
     public static String segment(String text) {
         if (text.isEmpty()) {
             return EMPTY;
@@ -40,10 +40,10 @@ public final class Escape {
     }
 
     /**
-     * The text that {@link #segment} made this segment of.
+     * Reverses {@link #segment}.
      *
-     * @throws MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} if it made it of
-     *     none
+     * @throws MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} if the escaping is
+     *     invalid
      */
     public static String text(String segment) {
         if (segment.indexOf('%') < 0) {

@@ -3,14 +3,12 @@ package io.mpreg.engine.topic;
 import java.util.SplittableRandom;
 
 /**
- * Turns segments into numbers of 64 bits.
+ * Encodes segments as 64-bit keys, for the topic table.
  *
- * <p>Up to ten plain characters are their own key, packed into a positive long. The key of any
- * other segment is negative and does not identify it alone. Up to twenty plain characters do so
- * together with a second key, which is positive; the second key of all others is negative, and
- * their text has to be compared.
- *
- * <p><b>Threads.</b> Without state; the seed keeps others from choosing segments that collide.
+ * <p>Up to ten plain characters are packed into a positive key. Any other segment has a negative
+ * key that does not identify it alone. Up to twenty plain characters are identified together with a
+ * positive second key. All other segments have a negative second key and are compared as text. A
+ * random seed keeps clients from choosing colliding segments.
  */
 public final class SegmentKeys {
 
@@ -45,11 +43,7 @@ public final class SegmentKeys {
         return h ^ h >>> 32;
     }
 
-    /**
-     * The keys of a text's segments, which the array must have room for.
-     *
-     * @return how many there are
-     */
+    /** Writes the keys of a text's segments into a large enough array and returns their number. */
     public static int of(String text, long[] into) {
         int length = text.length();
         int count = 0;
@@ -82,7 +76,7 @@ public final class SegmentKeys {
         return count;
     }
 
-    /** If there are two words, the hash is the first one. */
+    /** With two words, {@code hash} holds the first word. */
     private static long key(long hash, long word, int words, int plain) {
         if (words == 1 && plain != 0) {
             return NEGATIVE | hash + mask(word);
@@ -98,7 +92,7 @@ public final class SegmentKeys {
         return c < DIGITS.length ? DIGITS[c] : 0;
     }
 
-    /** The second key of the segment there, whose key is negative. */
+    /** Returns the second key of the segment at an offset, whose first key is negative. */
     public static long second(String text, int from) {
         int end = SegmentMatcher.end(text, from);
         if (end - from > PACKED * 2) {

@@ -1,15 +1,14 @@
 package io.mpreg.engine.topic;
 
-/** Compares one pattern with one topic or key, segment by segment, without making garbage. */
+/** Matches one pattern against one topic or key, segment by segment, without allocating. */
 public final class SegmentMatcher {
 
     private SegmentMatcher() {}
 
     /*
-     * The last '#' passed is the only place ever returned to: an earlier one could not take part in
-     * a match that the last one cannot. So the time is at most the product of the two lengths.
+     * Backtracking goes only to the latest '#', because an earlier one cannot produce a match that the latest cannot. So the time is at most the product of the two lengths.
      */
-    /** Whether a pattern matches; segments may hold any characters but a dot. */
+    /** Returns whether a pattern matches. Segments may hold any character except a dot. */
     public static boolean matches(String pattern, String topic) {
         int p = 0;
         int t = 0;
@@ -43,7 +42,7 @@ public final class SegmentMatcher {
         return onlyHashesFrom(pattern, p);
     }
 
-    /** Where the segment that begins there ends. */
+    /** Returns the end of the segment that starts at an offset. */
     public static int end(String text, int from) {
         int dot = text.indexOf('.', from);
         return dot < 0 ? text.length() : dot;

@@ -4,11 +4,7 @@ import io.mpreg.engine.topic.TopicTemplate.One;
 import io.mpreg.engine.topic.TopicTemplate.Two;
 import java.util.List;
 
-/**
- * Every topic on which a node itself publishes.
- *
- * <p><b>Threads.</b> Constants.
- */
+/** The templates of the topics that are reserved for the node. */
 public final class Taxonomy {
 
     public static final One RPC_COMMAND_STARTED =
@@ -89,7 +85,7 @@ public final class Taxonomy {
     public static final Two FEDERATION_ENVELOPE =
             TopicTemplate.two("federation.{source_cluster}.{target_pattern%}");
 
-    /** All of them. */
+    /** All templates. */
     public static final List<TopicTemplate> ALL =
             List.of(
                     RPC_COMMAND_STARTED,

@@ -6,15 +6,14 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Tells whether something that was found out about a topic still holds after changes to patterns.
+ * Validates a cached result for a topic after patterns have changed.
  *
- * <p>A change costs the same whatever there is. It counts at the pattern's first literal segments,
- * of which at most three matter; a topic looks at the counts of its own first segments. If one has
- * changed, the latest changed patterns are matched with the topic one by one, so that only a
- * pattern that matches it counts in the end, as long as there were not too many.
+ * <p>A change increments one counter, chosen by up to three leading literal segments of its
+ * pattern. A topic checks the counters of its own prefixes. If one differs and the changes are few,
+ * their patterns are matched against the topic, so only a matching pattern invalidates the result.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; nobody waits. Make a mark before
- * finding out, and a change known after making it.
+ * <p><b>Threads.</b> Thread-safe and non-blocking. Take a mark before computing a result, and
+ * report a change after making it.
  */
 public final class TopicChanges {
 
@@ -23,7 +22,7 @@ public final class TopicChanges {
     private static final int HISTORY = 256;
     private static final int MAX_CHECKED = 32;
 
-    /** Where the counts are that matter to a topic, and what they were. */
+    /** A snapshot of the counters that concern one topic. */
     public static final class Mark {
         private final int[] places;
         private volatile long sum;
@@ -40,7 +39,7 @@ public final class TopicChanges {
     private final AtomicReferenceArray<Change> changes = new AtomicReferenceArray<>(HISTORY);
     private final AtomicLong last = new AtomicLong();
 
-    /** What is known about topics that the pattern matches holds no longer. */
+    /** Invalidates the results for all topics that a pattern matches. */
     public void changed(TopicPattern pattern) {
         long number = last.incrementAndGet();
         changes.set((int) (number % HISTORY), new Change(number, pattern));
@@ -56,7 +55,7 @@ public final class TopicChanges {
         counts.incrementAndGet(place(hash));
     }
 
-    /** Notes how things stand, before something is found out about a topic. */
+    /** Takes a snapshot before a result is computed for a topic. */
     public Mark mark(TopicName topic) {
         int depth = Math.min(topic.segments(), DEPTH);
         int[] places = new int[depth + 1];
@@ -72,7 +71,7 @@ public final class TopicChanges {
         return mark;
     }
 
-    /** Whether what was found out after the mark was made still holds. */
+    /** Returns whether a result computed after the mark is still valid. */
     public boolean holds(Mark mark, TopicName topic) {
         long sum = sum(mark.places);
         return sum == mark.sum || holds(mark, topic, sum);
@@ -90,7 +89,7 @@ public final class TopicChanges {
                 return false;
             }
         }
-        // The number first: a reader that sees the new sum relies on it.
+        // Write the change number first: a reader that sees the new sum relies on it.
         mark.last = now;
         mark.sum = sum;
         return true;

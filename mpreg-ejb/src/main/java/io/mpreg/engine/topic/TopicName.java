@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A valid topic: 1 to 32 segments joined by dots, without wildcards.
  *
- * <p>It remembers the keys of its segments, so that its text is read once however often it is
- * matched.
+ * <p>It caches its segment keys for the topic table, so the text is parsed only once.
  *
  * <p><b>Threads.</b> Immutable.
  */
@@ -21,7 +20,7 @@ public final class TopicName implements Comparable<TopicName> {
     private final long @Nullable [] seconds;
 
     /**
-     * The topic of that text.
+     * Parses a topic.
      *
      * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} naming
      *     the segment and the reason
@@ -53,7 +52,7 @@ public final class TopicName implements Comparable<TopicName> {
     }
 
     /**
-     * The topic of that text.
+     * Parses a topic.
      *
      * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} naming
      *     the segment and the reason
@@ -62,37 +61,36 @@ public final class TopicName implements Comparable<TopicName> {
         return new TopicName(value);
     }
 
-    /** The topic as text. */
     public String value() {
         return value;
     }
 
-    /** Whether this topic belongs to the control plane. */
+    /** Returns whether this topic belongs to the control plane. */
     public boolean isControl() {
         return value.startsWith(CONTROL_PREFIX);
     }
 
-    /** How many segments it has. */
+    /** Returns the number of segments. */
     public int segments() {
         return keys.length;
     }
 
-    /** Whether the keys alone identify all segments. */
+    /** Returns whether the first keys alone identify all segments. */
     public boolean isPlain() {
         return seconds == null;
     }
 
-    /** What {@link SegmentKeys} makes of a segment. */
+    /** Returns a segment's {@link SegmentKeys key}. */
     public long key(int segment) {
         return keys[segment];
     }
 
-    /** The second key of a segment whose key is negative. */
+    /** Returns the second key of a segment whose key is negative. */
     public long second(int segment) {
         return seconds == null ? SegmentKeys.TEXT : seconds[segment];
     }
 
-    /** Where a segment begins in the text. */
+    /** Returns a segment's offset in the text. */
     public int start(int segment) {
         int from = 0;
         for (int i = 0; i < segment; i++) {

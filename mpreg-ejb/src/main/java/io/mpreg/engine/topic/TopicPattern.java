@@ -15,7 +15,7 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
     }
 
     /**
-     * The pattern of that text.
+     * Parses a pattern.
      *
      * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} naming
      *     the segment and the reason
@@ -24,14 +24,14 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
         return new TopicPattern(value);
     }
 
-    /** Whether the pattern matches one topic only. */
+    /** Returns whether the pattern has no wildcard. */
     public boolean isLiteral() {
         return value.indexOf('*') < 0 && value.indexOf('#') < 0;
     }
 
     /**
-     * Whether a topic belongs to this pattern. For filters of single messages; whoever has many
-     * patterns files them in the router.
+     * Returns whether this pattern matches a topic. To match many patterns, register them with the
+     * router.
      */
     public boolean matches(TopicName topic) {
         return SegmentMatcher.matches(value, topic.value());

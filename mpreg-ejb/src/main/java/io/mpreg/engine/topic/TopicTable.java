@@ -3,36 +3,25 @@ package io.mpreg.engine.topic;
 import java.util.function.Consumer;
 
 /**
- * Who cares about which topics: values filed under patterns, found by topic.
+ * Values registered under patterns and looked up by topic.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; a match is never blocked by a change.
- * What was filed before a match began, and stays, is found; what changes meanwhile may be.
+ * <p><b>Threads.</b> Thread-safe. A change never blocks a match. A match finds every value that is
+ * registered throughout; it may or may not see concurrent changes.
  *
- * @param <V> what is filed; compared by {@code equals}
+ * @param <V> the values, compared by {@code equals}
  */
 public interface TopicTable<V> {
 
-    /**
-     * Files a value under a pattern.
-     *
-     * @return false if it was there already
-     */
+    /** Registers a value under a pattern; returns false if it was already there. */
     boolean add(TopicPattern pattern, V value);
 
-    /**
-     * Takes a value out from under a pattern.
-     *
-     * @return false if it was not there
-     */
+    /** Removes a value from a pattern; returns false if it was not there. */
     boolean remove(TopicPattern pattern, V value);
 
-    /**
-     * Gives every value to the sink that is filed under a pattern that matches the topic, once for
-     * each such pattern. Makes no garbage.
-     */
+    /** Passes each value to the sink, once per matching pattern. Allocates nothing. */
     void values(TopicName topic, Consumer<? super V> sink);
 
-    /** Whether any pattern matches a topic. */
+    /** Returns whether any pattern matches a topic. */
     boolean matches(TopicName topic);
 
     /**

@@ -8,9 +8,8 @@ import java.util.Optional;
 /**
  * A topic with named parameters, such as <code>mpreg.rpc.level.{level}.started</code>.
  *
- * <p>How many parameters it takes is its type: {@link One} or {@link Two}. A parameter written
- * <code>{name}</code> takes a valid segment and refuses everything else; one written <code>{name%}
- * </code> takes any text and escapes it reversibly.
+ * <p>The subtype, {@link One} or {@link Two}, gives the number of parameters. <code>{name}</code>
+ * accepts only a valid segment; <code>{name%}</code> accepts any text and escapes it reversibly.
  *
  * <p><b>Threads.</b> Immutable.
  */
@@ -38,14 +37,14 @@ public abstract sealed class TopicTemplate {
         return new Two(text);
     }
 
-    /** The pattern of every topic that the template makes. */
+    /** Returns the pattern that matches all topics of this template. */
     public TopicPattern pattern() {
         List<String> filled = new ArrayList<>(segments);
         parameters.forEach(parameter -> filled.set(parameter.at(), "*"));
         return TopicPattern.of(String.join(".", filled));
     }
 
-    /** The values that the template was filled with, if it made that topic. */
+    /** Extracts the parameter values from a topic; empty if the topic does not match. */
     public Optional<List<String>> read(TopicName topic) {
         if (!pattern().matches(topic)) {
             return Optional.empty();
@@ -61,7 +60,7 @@ public abstract sealed class TopicTemplate {
         return Optional.of(List.copyOf(values));
     }
 
-    /** The names of its parameters, in their order. */
+    /** Returns the parameter names in order. */
     public List<String> names() {
         return parameters.stream().map(Parameter::name).toList();
     }
@@ -120,16 +119,16 @@ public abstract sealed class TopicTemplate {
         }
 
         /**
-         * The topic for that value.
+         * Returns the topic for a value.
          *
          * @throws MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} naming the
-         *     parameter that does not fit
+         *     invalid parameter
          */
         public TopicName topic(String value) {
             return TopicName.of(fill(value));
         }
 
-        /** The pattern for that value, of a template that holds wildcards. */
+        /** Returns the pattern for a value, for a template with wildcards. */
         public TopicPattern pattern(String value) {
             return TopicPattern.of(fill(value));
         }
@@ -143,10 +142,10 @@ public abstract sealed class TopicTemplate {
         }
 
         /**
-         * The topic for these values.
+         * Returns the topic for two values.
          *
          * @throws MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_REQUEST} naming the
-         *     parameter that does not fit
+         *     invalid parameter
          */
         public TopicName topic(String first, String second) {
             return TopicName.of(fill(first, second));

@@ -41,7 +41,7 @@ class TicketsTest {
     }
 
     @Test
-    void whatWasNeverIssuedIsRefused() {
+    void refusesUnknownTickets() {
         tickets.issue("ann");
         for (String wrong : new String[] {"", "x", "a".repeat(43), "a".repeat(1 << 20)}) {
             assertThat(tickets.redeem(wrong)).isEmpty();
@@ -50,7 +50,7 @@ class TicketsTest {
     }
 
     @Test
-    void soManyMayBeUnused() {
+    void limitsUnusedTickets() {
         tickets.issue("a");
         tickets.issue("b");
         String third = tickets.issue("c");

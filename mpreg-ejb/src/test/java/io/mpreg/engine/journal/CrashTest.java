@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Stops a journal at every operation of its disk, loses any part of what was not forced, and looks
- * whether what was confirmed is there.
+ * Crashes a journal at every disk operation, loses any part of the unforced writes, and checks that
+ * confirmed records survive.
  *
- * <p>{@code -Dmpreg.journal.rounds=n} does n times as much.
+ * <p>{@code -Dmpreg.journal.rounds=n} multiplies the work by n.
  */
 @ExtendWith(QuietJournalLog.class)
 class CrashTest {
@@ -25,7 +25,7 @@ class CrashTest {
     private long torn;
 
     @AfterEach
-    void everythingWasThere() {
+    void allCasesWereExercised() {
         assertThat(moved).as("moved records").isPositive();
         assertThat(recycled).as("recycled segments").isPositive();
         assertThat(torn).as("torn tails").isPositive();
@@ -116,7 +116,7 @@ class CrashTest {
     void aLongLifeOfCrashesAndFailures() {
         for (int seed = 5000; seed < 5000 + 40 * ROUNDS; seed++) {
             try {
-                suffer(seed, 25);
+                crashAndFail(seed, 25);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed, e);
             }
@@ -124,7 +124,7 @@ class CrashTest {
     }
 
     /** Crashes and fails again and again, also while recovering. */
-    private void suffer(long seed, int lives) {
+    private void crashAndFail(long seed, int lives) {
         Random random = new Random(seed);
         JournalModel model = new JournalModel(random, JournalModel.SMALL);
         SimDisk disk = new SimDisk();
@@ -149,7 +149,7 @@ class CrashTest {
         model.check(power);
     }
 
-    /** Works until the crash, and looks; returns how many operations there were. */
+    /** Works until the crash, checks the result, and returns the number of operations. */
     private long run(long seed, long crash) {
         Random random = new Random(seed);
         JournalModel model = new JournalModel(random, JournalModel.SMALL);

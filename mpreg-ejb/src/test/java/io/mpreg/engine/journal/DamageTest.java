@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Damages journals in every way, and looks whether they are recovered to the last good record or
- * refused with file and offset; and whether a repair saves everything outside the damage.
+ * Damages journals and checks that each is either recovered or refused with file and offset, and
+ * that a repair makes it usable.
  *
- * <p>{@code -Dmpreg.journal.rounds=n} does n times as much.
+ * <p>{@code -Dmpreg.journal.rounds=n} multiplies the work by n.
  */
 @ExtendWith(QuietJournalLog.class)
 class DamageTest {
 
     private static final int ROUNDS = Integer.getInteger("mpreg.journal.rounds", 1);
 
-    /** Segments are always used again, so that there is always one that knows what was safe. */
+    /** Segments are always recycled, so some header always states the forced sequence. */
     private static final JournalSettings SETTINGS = JournalModel.settings(64);
 
     private int refused;
@@ -48,7 +48,7 @@ class DamageTest {
             SimDisk disk = journal(seed % 25, random.nextBoolean());
             String file = any(disk, random);
             byte[] bytes = disk.bytes(file);
-            // Every other time within what has been written.
+            // Half of the flips hit the written part.
             int bound = random.nextBoolean() ? bytes.length : Math.min(bytes.length, 9000);
             int bit = random.nextInt(bound * 8);
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
@@ -98,7 +98,7 @@ class DamageTest {
         }
     }
 
-    /** Opens what was damaged, and repairs it if it is refused. */
+    /** Opens a damaged journal, and repairs it if it is refused. */
     private void look(String what, int seed, SimDisk disk, boolean tail) {
         try {
             SimDisk before = disk.copy();
@@ -123,7 +123,7 @@ class DamageTest {
         }
     }
 
-    /** Whatever was confirmed is there, but for the end of a log whose end was destroyed. */
+    /** Checks that all confirmed records exist, except those in a destroyed tail. */
     private static void checkRecovered(JournalModel model, boolean tail) {
         Set<Set<Long>> states = JournalModel.states(model.events());
         Set<Long> shown = model.shown();
@@ -183,7 +183,7 @@ class DamageTest {
         return disk.afterKill();
     }
 
-    /** What knows all about the journal of that seed. */
+    /** Returns the model of the journal for a seed. */
     private static JournalModel model(int seed) {
         JournalModel model = new JournalModel(new Random(seed), SETTINGS);
         fill(model, new SimDisk());

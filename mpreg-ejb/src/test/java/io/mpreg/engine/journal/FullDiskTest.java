@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A full disk is full and has not failed, also where the space of a file that is there does not
- * count: file systems that copy on write, quotas, servers that tell only when they are forced.
+ * A full disk counts as full, not as failed, even where preallocation reserves no space:
+ * copy-on-write file systems, quotas, and file servers that report only on a force.
  */
 @ExtendWith(QuietJournalLog.class)
 class FullDiskTest {
@@ -40,7 +40,7 @@ class FullDiskTest {
 
     private final VirtualTime time = new VirtualTime();
     private Platform platform = new Platform(time, time, Runnable::run, Thread::new);
-    private final List<String> told = new ArrayList<>();
+    private final List<String> outcomes = new ArrayList<>();
     private final List<Integer> shown = new ArrayList<>();
     private SimDisk disk = new SimDisk();
     private Journal journal = open();
@@ -51,7 +51,7 @@ class FullDiskTest {
         fill();
         append(2);
 
-        assertThat(told).containsExactly("1 durable");
+        assertThat(outcomes).containsExactly("1 durable");
         assertFull();
         assertThat(journal.read(first)).isPresent();
 
@@ -60,7 +60,7 @@ class FullDiskTest {
         journal.drive();
         journal.keep();
 
-        assertThat(told).containsExactly("1 durable", "2 durable");
+        assertThat(outcomes).containsExactly("1 durable", "2 durable");
         assertThat(journal.status().state()).isEqualTo(JournalState.OK);
         append(3);
         losePower();
@@ -78,7 +78,7 @@ class FullDiskTest {
             journal.drive();
             journal.keep();
         }
-        assertThat(told)
+        assertThat(outcomes)
                 .endsWith("release durable", "release durable", "release durable")
                 .noneMatch(each -> each.contains("failed"));
         assertThat(journal.status().state()).isEqualTo(JournalState.FULL);
@@ -91,14 +91,14 @@ class FullDiskTest {
     }
 
     @Test
-    void soDoNotesOfWhatBecameOfARecord() {
+    void notesUseTheSpaceOfSpares() {
         append(1);
         fill();
         append(2);
         journal.tryNote(1, new byte[4], SyncLevel.DISK, done("note"));
         time.advance(LATER);
         journal.drive();
-        assertThat(told).containsExactly("1 durable", "2 durable", "note durable");
+        assertThat(outcomes).containsExactly("1 durable", "2 durable", "note durable");
     }
 
     @ParameterizedTest
@@ -107,24 +107,24 @@ class FullDiskTest {
         append(1);
         disk.failAt(disk.operations() + 1, reason);
         append(2);
-        assertThat(told).containsExactly("1 durable");
+        assertThat(outcomes).containsExactly("1 durable");
         assertFull();
 
         time.advance(LATER);
         journal.drive();
 
-        assertThat(told).containsExactly("1 durable", "2 durable");
+        assertThat(outcomes).containsExactly("1 durable", "2 durable");
         losePower();
         assertThat(shown).containsExactly(1, 2);
     }
 
     @Test
-    void whoStillWaitsForSpaceAtTheEndIsTold() {
+    void closingFailsAppendsThatWaitForSpace() {
         fill();
         disk.capacity(0);
         append(1);
         journal.close();
-        assertThat(told).containsExactly("1 failed MPREG-3001");
+        assertThat(outcomes).containsExactly("1 failed MPREG-3001");
     }
 
     @Test
@@ -167,7 +167,7 @@ class FullDiskTest {
         for (int operation = 0; operation < 400; operation++) {
             disk = new SimDisk();
             journal = open();
-            told.clear();
+            outcomes.clear();
             disk.failAt(disk.operations() + operation, "No space left on device");
             for (int i = 0; i < 40; i++) {
                 long position = append(i);
@@ -177,8 +177,8 @@ class FullDiskTest {
                 journal.drive();
                 journal.keep();
             }
-            assertThat(told).as("operation %s", operation).hasSize(40);
-            assertThat(told).noneMatch(each -> each.contains("failed"));
+            assertThat(outcomes).as("operation %s", operation).hasSize(40);
+            assertThat(outcomes).noneMatch(each -> each.contains("failed"));
             assertThat(journal.status().state())
                     .as("operation %s: %s", operation, journal.status())
                     .isEqualTo(JournalState.OK);
@@ -210,7 +210,7 @@ class FullDiskTest {
                 "There is not enough space on the disk",
                 "The disk is full"
             })
-    void thatADiskIsFullIsKnownByTheTextOfTheSystem(String text) {
+    void recognizesAFullDiskByTheErrorText(String text) {
         assertThat(NoSpace.caused(new IOException(text))).isTrue();
         assertThat(NoSpace.caused(new FileSystemException("/data/x", null, text))).isTrue();
     }
@@ -243,7 +243,7 @@ class FullDiskTest {
                 .hasFieldOrPropertyWithValue("code", ErrorCode.STORAGE_FULL);
     }
 
-    /** Others take the rest of a disk that copies on write. */
+    /** Fills the rest of a copy-on-write disk. */
     private void fill() {
         disk.copyOnWrite();
         disk.capacity(journal.status().bytes());
@@ -262,12 +262,12 @@ class FullDiskTest {
         return new AppendListener() {
             @Override
             public void onDurable(long position) {
-                told.add(what + " durable");
+                outcomes.add(what + " durable");
             }
 
             @Override
             public void onFailure(MpregStorageException failure) {
-                told.add(what + " failed " + failure.code().id());
+                outcomes.add(what + " failed " + failure.code().id());
             }
         };
     }

@@ -35,23 +35,23 @@ class JournalCommandTest {
     private static final String FIRST = SegmentHeader.name(1);
 
     @TempDir private Path folder;
-    private String said = "";
+    private String output = "";
 
     @Test
     void verifiesPrintsAndLeavesAWholeJournalAlone() {
         write(open());
         assertThat(run("verify")).isZero();
-        assertThat(said).contains(FIRST).contains("live 2").contains("as it was written");
+        assertThat(output).contains(FIRST).contains("live 2").contains("as it was written");
         assertThat(run("print")).isZero();
-        assertThat(said)
+        assertThat(output)
                 .contains("#1 record of type 5")
                 .contains("released or moved")
                 .contains("release of " + FIRST + " 4128")
                 .contains("mark: on stable storage");
         assertThat(run("print", "--limit", "1")).isZero();
-        assertThat(said.lines()).hasSize(1);
+        assertThat(output.lines()).hasSize(1);
         assertThat(run("repair", "--yes")).isZero();
-        assertThat(said).contains("nothing to repair");
+        assertThat(output).contains("nothing to repair");
     }
 
     @Test
@@ -60,16 +60,16 @@ class JournalCommandTest {
         flip(FIRST, 4128 + 40);
 
         assertThat(run("verify")).isEqualTo(1);
-        assertThat(said).contains(FIRST + " at 4128");
+        assertThat(output).contains(FIRST + " at 4128");
         assertThat(run("repair")).isEqualTo(1);
-        assertThat(said).contains("64 bytes from 4128 on are skipped").contains("--yes");
+        assertThat(output).contains("64 bytes from 4128 on are skipped").contains("--yes");
         assertThat(folder.resolve(FIRST + ".damaged")).doesNotExist();
         assertThat(run("repair", "--yes")).isZero();
-        assertThat(said).contains("Repaired");
+        assertThat(output).contains("Repaired");
         assertThat(folder.resolve(FIRST + ".damaged")).exists();
         assertThat(run("verify")).isZero();
         assertThat(run("print")).isZero();
-        assertThat(said).contains("gap of 64 bytes");
+        assertThat(output).contains("gap of 64 bytes");
 
         List<Integer> types = new ArrayList<>();
         open(entry -> types.add(entry.type())).close();
@@ -81,7 +81,7 @@ class JournalCommandTest {
         write(open());
         Files.delete(folder.resolve(FIRST));
         assertThat(run("verify")).isEqualTo(1);
-        assertThat(said).contains(FIRST).contains("missing");
+        assertThat(output).contains(FIRST).contains("missing");
         assertThat(run("repair", "--yes")).isZero();
         assertThat(run("verify")).isZero();
         open().close();
@@ -90,16 +90,16 @@ class JournalCommandTest {
     @Test
     void saysWhatItCannotDo() throws IOException {
         assertThat(run("verify")).isEqualTo(3);
-        assertThat(said).contains("no journal");
+        assertThat(output).contains("no journal");
         try (Journal journal = open()) {
             assertThat(journal.status().state()).isEqualTo(JournalState.OK);
             assertThat(run("verify")).isEqualTo(3);
-            assertThat(said).contains("uses the journal");
+            assertThat(output).contains("uses the journal");
         }
         assertThat(run("verify", "--fast")).isEqualTo(2);
         assertThat(run("print", "--limit", "x")).isEqualTo(2);
         assertThat(run("delete")).isEqualTo(2);
-        assertThat(said).contains("Usage");
+        assertThat(output).contains("Usage");
         PrintStream out = new PrintStream(new ByteArrayOutputStream(), true);
         assertThat(JournalCommand.run(out, out)).isEqualTo(2);
         assertThat(JournalCommand.run(out, out, "verify", folder + "/none")).isEqualTo(3);
@@ -124,7 +124,7 @@ class JournalCommandTest {
             assertThat(run(run, "repair", "--yes")).isZero();
             assertThat(run(run, "verify")).isZero();
             assertThat(run(run, "help")).isEqualTo(2);
-            assertThat(said).contains("java -cp mpreg-ejb.jar io.mpreg");
+            assertThat(output).contains("java -cp mpreg-ejb.jar io.mpreg");
             try (Journal journal = open()) {
                 assertThat(journal.status().state()).isEqualTo(JournalState.OK);
                 assertThat(run(run, "verify")).isEqualTo(3);
@@ -151,7 +151,7 @@ class JournalCommandTest {
         List<String> words = new ArrayList<>(List.of(command, folder.toString()));
         words.addAll(List.of(options));
         Object code = run.invoke(null, out, out, words.toArray(String[]::new));
-        said = text.toString();
+        output = text.toString();
         return (int) code;
     }
 
@@ -161,7 +161,7 @@ class JournalCommandTest {
         List<String> words = new ArrayList<>(List.of(command, folder.toString()));
         words.addAll(List.of(options));
         int code = JournalCommand.run(out, out, words.toArray(String[]::new));
-        said = text.toString();
+        output = text.toString();
         return code;
     }
 

@@ -40,12 +40,12 @@ class JournalFolderTest {
 
     private final VirtualTime time = new VirtualTime();
     private final Platform platform = new Platform(time, time, Runnable::run, Thread::new);
-    private final List<String> told = new ArrayList<>();
+    private final List<String> outcomes = new ArrayList<>();
     private final List<Integer> shown = new ArrayList<>();
     @TempDir private Path temporary;
 
     @AfterEach
-    void calm() {
+    void clearInterrupt() {
         Thread.interrupted();
     }
 
@@ -53,13 +53,13 @@ class JournalFolderTest {
     void nothingIsConfirmedAfterTheFolderWasDeleted() throws IOException {
         Journal journal = open();
         append(journal, 1);
-        assertThat(told).containsExactly("1 durable");
+        assertThat(outcomes).containsExactly("1 durable");
 
         delete(folder());
         time.advance(LATER);
         append(journal, 2);
 
-        assertThat(told).containsExactly("1 durable", "2 failed MPREG-3001");
+        assertThat(outcomes).containsExactly("1 durable", "2 failed MPREG-3001");
         assertGone(journal);
         assertThatThrownBy(() -> append(journal, 3))
                 .hasFieldOrPropertyWithValue("code", ErrorCode.STORAGE);
@@ -92,7 +92,7 @@ class JournalFolderTest {
 
         append(journal, 3);
 
-        assertThat(told).containsExactly("1 durable", "2 durable", "3 failed MPREG-3001");
+        assertThat(outcomes).containsExactly("1 durable", "2 durable", "3 failed MPREG-3001");
         assertGone(journal);
     }
 
@@ -109,7 +109,7 @@ class JournalFolderTest {
             journal.keep();
             assertThat(Thread.currentThread().isInterrupted()).isTrue();
         }
-        assertThat(told).hasSize(last + 1).noneMatch(each -> each.contains("failed"));
+        assertThat(outcomes).hasSize(last + 1).noneMatch(each -> each.contains("failed"));
         assertThat(journal.status().recycled()).isPositive();
         assertThat(journal.status().moved()).isPositive();
         assertThat(journal.status().state()).isEqualTo(JournalState.OK);
@@ -160,7 +160,7 @@ class JournalFolderTest {
     }
 
     @Test
-    void segmentsOfReleasedVersionsAreTakenFromOthersWhenTheyAreUsedAgain() throws IOException {
+    void recyclingRestrictsOldPermissions() throws IOException {
         open().close();
         Files.setPosixFilePermissions(folder(), PosixFilePermissions.fromString("rwxr-xr-x"));
         for (Path file : files(folder())) {
@@ -218,12 +218,12 @@ class JournalFolderTest {
                 new AppendListener() {
                     @Override
                     public void onDurable(long position) {
-                        told.add(id + " durable");
+                        outcomes.add(id + " durable");
                     }
 
                     @Override
                     public void onFailure(MpregStorageException failure) {
-                        told.add(id + " failed " + failure.code().id());
+                        outcomes.add(id + " failed " + failure.code().id());
                     }
                 };
         byte[] header = ByteBuffer.allocate(4).putInt(id).array();

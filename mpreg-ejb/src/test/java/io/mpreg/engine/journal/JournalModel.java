@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Works with a journal at random and knows what must be in it. It has the journal do its work on
- * the test's own thread, so a seed repeats everything.
+ * Runs random operations on a journal and tracks its expected content. All work runs on the test
+ * thread, so a seed is reproducible.
  */
 final class JournalModel implements ReplayListener, Relocation {
 
@@ -53,20 +53,20 @@ final class JournalModel implements ReplayListener, Relocation {
         this.settings = settings;
     }
 
-    /** Small segments, so that much happens; with that many spare ones. */
+    /** Returns settings with small segments, which roll over often. */
     static JournalSettings settings(int spare) {
         return new JournalSettings(
                 12288, 0, spare, 4096, 16384, 64, Duration.ZERO, 0.6, 3, Duration.ZERO);
     }
 
-    /** Something that changed what must be there, in the order of the log. */
+    /** An append or release, in log order. */
     record Event(long id, boolean release) {}
 
     private static final class Known {
         private final byte[] body;
         private final SyncLevel level;
 
-        /** Where it was when last asked; may lag behind. */
+        /** The last known position, possibly stale. */
         private long position;
 
         private long moved;
@@ -90,7 +90,7 @@ final class JournalModel implements ReplayListener, Relocation {
         lost.forEach(records::putIfAbsent);
     }
 
-    /** Opens the journal and collects what it shows. */
+    /** Opens the journal and collects the replayed records. */
     void open(SimDisk disk) {
         shown.clear();
         VirtualTime time = new VirtualTime();
@@ -138,9 +138,9 @@ final class JournalModel implements ReplayListener, Relocation {
     }
 
     /**
-     * Checks that what the last opening showed is what must be there, and goes on from that.
+     * Checks the last replay and adopts it as the expected content.
      *
-     * @param power whether the power was lost, or else only the process
+     * @param power whether power was lost, rather than only the process
      */
     void check(boolean power) {
         records.forEach(
@@ -153,7 +153,7 @@ final class JournalModel implements ReplayListener, Relocation {
         forgetTheRest();
     }
 
-    /** Takes what the last opening showed for what is there. */
+    /** Adopts the last replay as the expected content. */
     void forgetTheRest() {
         records.keySet().retainAll(shown);
         events.clear();
@@ -251,7 +251,7 @@ final class JournalModel implements ReplayListener, Relocation {
         }
     }
 
-    /** Often one of few, so that what is written later fits what was there before. */
+    /** Picks a size; sizes repeat, so that new records line up with old ones. */
     private int size() {
         return switch (random.nextInt(20)) {
             case 0 -> random.nextInt(7000);
@@ -294,7 +294,7 @@ final class JournalModel implements ReplayListener, Relocation {
         };
     }
 
-    /** What is there after each of the events, for comparison with what was recovered. */
+    /** Returns the expected content after each event. */
     static Set<Set<Long>> states(List<Event> events) {
         Set<Set<Long>> states = new HashSet<>();
         Map<Long, Boolean> there = new HashMap<>();

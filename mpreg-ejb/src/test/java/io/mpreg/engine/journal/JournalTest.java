@@ -40,13 +40,13 @@ class JournalTest {
     private final Platform platform = new Platform(time, time, Runnable::run, Thread::new);
     private final Map<Long, String> shown = new LinkedHashMap<>();
     private final Map<Long, Long> moves = new LinkedHashMap<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> outcomes = new ArrayList<>();
     private SimDisk disk = new SimDisk();
     private JournalSettings settings = JournalModel.SMALL;
     private Journal journal = open();
 
     @Test
-    void showsWhatWasAppendedInItsOrder() {
+    void replaysInAppendOrder() {
         long a = append("a");
         long b = append("b");
         assertThat(b).isGreaterThan(a);
@@ -62,22 +62,22 @@ class JournalTest {
     @Test
     void confirmsWhenForcedAndNotBefore() {
         append("disk");
-        journal.tryAppend(1, new byte[0], new byte[0], SyncLevel.OS, telling("os"));
-        assertThat(told).isEmpty();
+        journal.tryAppend(1, new byte[0], new byte[0], SyncLevel.OS, listener("os"));
+        assertThat(outcomes).isEmpty();
 
         assertThat(journal.drive()).isTrue();
 
-        assertThat(told).containsExactly("os durable", "disk durable");
+        assertThat(outcomes).containsExactly("os durable", "disk durable");
         assertThat(journal.status().forces()).isEqualTo(1);
         assertThat(journal.drive()).isFalse();
     }
 
     @Test
     void doesNotForceForTheWeakerLevel() {
-        journal.tryAppend(1, new byte[0], new byte[0], SyncLevel.OS, telling("os"));
+        journal.tryAppend(1, new byte[0], new byte[0], SyncLevel.OS, listener("os"));
         journal.drive();
 
-        assertThat(told).containsExactly("os durable");
+        assertThat(outcomes).containsExactly("os durable");
         assertThat(journal.status().forces()).isZero();
     }
 
@@ -97,12 +97,13 @@ class JournalTest {
     }
 
     @Test
-    void doesNotShowWhatWasReleased() {
+    void doesNotReplayReleasedRecords() {
         long a = append("a");
         append("b");
-        journal.tryRelease(new long[] {a, a, a + 32, 7L << 32}, SyncLevel.DISK, telling("release"));
+        journal.tryRelease(
+                new long[] {a, a, a + 32, 7L << 32}, SyncLevel.DISK, listener("release"));
         journal.drive();
-        assertThat(told).contains("release durable");
+        assertThat(outcomes).contains("release durable");
         assertThat(journal.status().liveRecords()).isEqualTo(1);
         assertThat(journal.status().releases()).isEqualTo(1);
 
@@ -119,9 +120,9 @@ class JournalTest {
         disk = new SimDisk();
         journal = open();
         Arrays.setAll(all, i -> append("r" + i));
-        journal.tryRelease(all, SyncLevel.DISK, telling("release"));
+        journal.tryRelease(all, SyncLevel.DISK, listener("release"));
         journal.drive();
-        assertThat(told).endsWith("release durable");
+        assertThat(outcomes).endsWith("release durable");
 
         reopen();
 
@@ -174,7 +175,7 @@ class JournalTest {
     }
 
     @Test
-    void refusesWhatIsTooMuchAtOnce() {
+    void limitsPendingWrites() {
         settings = settings.pending(8192, 3, Duration.ZERO);
         reopen();
         append("1");
@@ -240,10 +241,10 @@ class JournalTest {
                 .hasFieldOrPropertyWithValue("code", ErrorCode.STORAGE_FULL);
 
         for (long position : all) {
-            journal.tryRelease(new long[] {position}, SyncLevel.DISK, telling("release"));
+            journal.tryRelease(new long[] {position}, SyncLevel.DISK, listener("release"));
             journal.drive();
         }
-        assertThat(told).contains("release durable").noneMatch(each -> each.contains("failed"));
+        assertThat(outcomes).contains("release durable").noneMatch(each -> each.contains("failed"));
         work();
 
         assertThat(journal.status().state()).isEqualTo(JournalState.OK);
@@ -297,12 +298,12 @@ class JournalTest {
             journal = open();
             long safe = append("safe");
             journal.drive();
-            told.clear();
+            outcomes.clear();
             disk.failAt(disk.operations() + operation);
             append("x");
             journal.drive();
 
-            assertThat(told).containsExactly("x failed MPREG-3001");
+            assertThat(outcomes).containsExactly("x failed MPREG-3001");
             assertThat(journal.status().state()).isEqualTo(JournalState.FAILED);
             assertThat(journal.status().reason()).contains("Input/output error");
             assertThatThrownBy(() -> append("y"))
@@ -331,7 +332,7 @@ class JournalTest {
         append("x");
         journal.close();
         journal.close();
-        assertThat(told).containsExactly("x durable");
+        assertThat(outcomes).containsExactly("x durable");
         assertThatThrownBy(() -> append("y")).isInstanceOf(MpregUnavailableException.class);
         assertThat(journal.status().state()).isEqualTo(JournalState.CLOSED);
     }
@@ -354,7 +355,7 @@ class JournalTest {
     }
 
     @Test
-    void readsDamageLoudly() {
+    void readingADamagedRecordFails() {
         long position = append("x".repeat(100));
         journal.drive();
         disk.bytes(SegmentHeader.name(1))[RecordFormat.offset(position) + 60] ^= 4;
@@ -365,7 +366,7 @@ class JournalTest {
     }
 
     @Test
-    void whatWasDroppedWithATornTailDoesNotComeBack() {
+    void aTornTailDoesNotReappear() {
         int torn = 0;
         for (int seed = 0; seed < 200; seed++) {
             disk = new SimDisk();
@@ -415,7 +416,7 @@ class JournalTest {
         append("x");
         journal.drive();
         journal.drive();
-        assertThat(told).containsExactly("x durable", "from the listener durable");
+        assertThat(outcomes).containsExactly("x durable", "from the listener durable");
     }
 
     private List<Long> fill() {
@@ -430,7 +431,7 @@ class JournalTest {
         }
     }
 
-    /** Where a record is after all its moves. */
+    /** Returns a record's position after all moves. */
     private long now(long position) {
         long at = position;
         while (moves.containsKey(at)) {
@@ -445,23 +446,23 @@ class JournalTest {
     }
 
     private long append(String text) {
-        return journal.tryAppend(7, new byte[] {1}, bytes(text), SyncLevel.DISK, telling(text));
+        return journal.tryAppend(7, new byte[] {1}, bytes(text), SyncLevel.DISK, listener(text));
     }
 
     private String read(long position) {
         return text(journal.read(position).orElseThrow());
     }
 
-    private AppendListener telling(String what) {
+    private AppendListener listener(String what) {
         return new AppendListener() {
             @Override
             public void onDurable(long position) {
-                told.add(what + " durable");
+                outcomes.add(what + " durable");
             }
 
             @Override
             public void onFailure(MpregStorageException failure) {
-                told.add(what + " failed " + failure.code().id());
+                outcomes.add(what + " failed " + failure.code().id());
             }
         };
     }

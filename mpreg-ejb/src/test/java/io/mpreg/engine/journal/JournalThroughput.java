@@ -198,7 +198,7 @@ public final class JournalThroughput {
         };
     }
 
-    /** Releases what became durable, as a consumer would. */
+    /** Releases confirmed records, as a consumer would. */
     private record Releasing(Journal journal, Semaphore window, AtomicLong released)
             implements AppendListener {
         @Override

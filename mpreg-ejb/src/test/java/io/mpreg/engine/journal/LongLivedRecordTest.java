@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a record that stays does to a journal through which others only pass. */
+/** The effect of one long-lived record on a journal of short-lived ones. */
 @ExtendWith(QuietJournalLog.class)
 class LongLivedRecordTest {
 
@@ -81,7 +81,9 @@ class LongLivedRecordTest {
         assertThat(journal.status().liveRecords()).isEqualTo(1);
     }
 
-    /* Old records of any content look like records of any length to who searches behind the end. */
+    /*
+     * Old data behind the end of the log can look like records of any length.
+     */
     @Test
     void aStartReadsWhatIsThereAboutOnce() {
         settings = settings.sizes(4 << 20, 0);

@@ -36,7 +36,9 @@ class ReadTogetherTest {
     private SimDisk disk = new SimDisk();
     private Journal journal = open();
 
-    /* Bodies by id, and where their records are said to be. */
+    /*
+     * Bodies and last known positions, by id.
+     */
     private final Map<Long, byte[]> bodies = new HashMap<>();
     private final Map<Long, Long> places = new HashMap<>();
     private final Set<Long> dead = new HashSet<>();
@@ -69,7 +71,7 @@ class ReadTogetherTest {
     }
 
     @Test
-    void readsNothingInVainForThoseThatLieAlone() {
+    void skipsIsolatedRecords() {
         append(new Random(1), 4, JournalReader.NEAR + 1_000, JournalReader.NEAR);
         journal.drive();
         long before = disk.reads();
@@ -128,7 +130,9 @@ class ReadTogetherTest {
         assertThat(readTogether(ids, () -> {})).hasSize(10);
     }
 
-    /* How many reads get something that are within each other. */
+    /*
+     * Returns the number of nested reads that get records.
+     */
     private int depth(List<Long> ids, int outer) {
         int[] inner = {outer - 1};
         readTogether(ids, () -> inner[0] = inner[0] < outer ? depth(ids, outer + 1) : inner[0]);
@@ -232,7 +236,7 @@ class ReadTogetherTest {
     }
 
     private void moved(long from, long to) {
-        // Some hear of it late: the place of before is understood for long.
+        // Keep some old positions, which must still work.
         places.replaceAll((id, place) -> place == from && id % 3 > 0 ? to : place);
     }
 }

@@ -12,10 +12,9 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A disk in memory that can stop at any operation, and then has forgotten any part of what was not
- * forced: whole writes, or sectors of them, in any order. It can run full and fail, too. After a
- * failed force it forgets as Linux does: what was written can still be read, but no later force
- * brings it to the disk.
+ * An in-memory disk that can fill up, fail, or crash at any operation. A crash loses any subset of
+ * unforced writes or sectors. After a failed force it behaves like Linux: the data stays readable,
+ * but no later force persists it.
  */
 final class SimDisk implements Disk {
 
@@ -59,7 +58,7 @@ final class SimDisk implements Disk {
         failure = reason;
     }
 
-    /** Needs free space also for what is written over. */
+    /** Makes overwrites need free space. */
     void copyOnWrite() {
         copiesOnWrite = true;
     }
@@ -69,17 +68,15 @@ final class SimDisk implements Disk {
         capacity = bytes;
     }
 
-    /** How many operations changed something. */
+    /** Returns the number of modifying operations. */
     long operations() {
         return operations;
     }
 
-    /** How often something was read. */
     long reads() {
         return reads;
     }
 
-    /** How many bytes were read. */
     long bytesRead() {
         return bytesRead;
     }
@@ -92,7 +89,7 @@ final class SimDisk implements Disk {
         return trace;
     }
 
-    /** What is there after a loss of power. */
+    /** Returns the disk after a power loss. */
     SimDisk afterPowerLoss(Random random) {
         Map<String, Node> left = unforcedNames.get(random.nextInt(unforcedNames.size()));
         int mood = random.nextInt(4);
@@ -101,7 +98,7 @@ final class SimDisk implements Disk {
         return new SimDisk(survived);
     }
 
-    /** What is there after the process was killed; what was not forced still is not. */
+    /** Returns the disk after a kill; unforced writes stay unforced. */
     SimDisk afterKill() {
         SimDisk after = new SimDisk(names);
         after.unforcedNames.clear();
@@ -111,7 +108,7 @@ final class SimDisk implements Disk {
         return after;
     }
 
-    /** The same again, independent of this one. */
+    /** Returns an independent copy. */
     SimDisk copy() {
         Map<String, Node> copies = new TreeMap<>();
         names.forEach((name, node) -> copies.put(name, new Node(node.current.clone())));
@@ -240,7 +237,9 @@ final class SimDisk implements Disk {
             current = bytes;
         }
 
-        /* Brings only that to the disk which was written since the last force. */
+        /*
+         * Persists only the writes since the last force.
+         */
         void force() {
             for (Write write : unforced) {
                 System.arraycopy(write.bytes, 0, forced, write.offset, write.bytes.length);

@@ -8,7 +8,7 @@ import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.time.Platform;
 import java.util.Random;
 
-/** A journal on a simulated disk, for the tests of those who keep things in journals. */
+/** A journal on a simulated disk, for the tests of stores. */
 public final class SimJournal {
 
     private static final int SEGMENT = 32 << 10;
@@ -21,7 +21,7 @@ public final class SimJournal {
         this.platform = platform;
     }
 
-    /** A store over the journal, whose work is done by those who drive it. */
+    /** Returns a store whose journal works only when the test drives it. */
     public JournalStore store() {
         return new JournalStore(this::open, platform);
     }
@@ -48,7 +48,7 @@ public final class SimJournal {
         disk.capacity((long) most * SEGMENT);
     }
 
-    /** Stops the disk before the operation that many from now. */
+    /** Crashes the disk after this many further operations. */
     public void crashAfter(long operations) {
         disk.crashAt(disk.operations() + operations);
     }
@@ -57,17 +57,16 @@ public final class SimJournal {
         return disk.crashed();
     }
 
-    /** Leaves what survives a loss of power. */
+    /** Simulates a power loss. */
     public void losePower(Random random) {
         disk = disk.afterPowerLoss(random);
     }
 
-    /** Leaves what survives the end of the process. */
+    /** Simulates a killed process. */
     public void kill() {
         disk = disk.afterKill();
     }
 
-    /** How often the disk was read. */
     public long reads() {
         return disk.reads();
     }

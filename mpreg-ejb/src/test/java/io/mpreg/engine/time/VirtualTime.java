@@ -5,10 +5,9 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * A clock and timers that stand still until told to go on, for tests and simulations.
+ * A clock and timers that a test advances by hand.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; tasks run on the thread that advances
- * the time.
+ * <p><b>Threads.</b> Thread-safe. Tasks run on the thread that advances the time.
  */
 public final class VirtualTime implements Clock, Timers {
 
@@ -45,7 +44,7 @@ public final class VirtualTime implements Clock, Timers {
         return () -> cancel(entry);
     }
 
-    /** Lets time pass, running what falls due in the order in which it does. */
+    /** Advances the time and runs the due tasks in order. */
     public void advance(Duration time) {
         long until;
         synchronized (this) {
@@ -66,7 +65,7 @@ public final class VirtualTime implements Clock, Timers {
         }
     }
 
-    /** How many tasks are still due. */
+    /** Returns the number of scheduled tasks. */
     public synchronized int pending() {
         return tasks.size();
     }

@@ -17,15 +17,15 @@ class OneMatcherTest {
 
     private static final Path SOURCES = Path.of("src/main/java");
 
-    /** What a matcher cannot do without: the wildcards by themselves. */
+    /** Wildcard literals, which every matcher needs. */
     private static final Pattern WILDCARD = Pattern.compile("'[*#]'|\"[*#]\"\\s*\\.equals|\"\\*\"");
 
-    /** What it would do to a topic: cut it at the dots. */
+    /** Ways to split a topic at its dots. */
     private static final Pattern CUT =
             Pattern.compile(
                     "split\\(\"(\\\\\\\\\\.|\\[\\.])\"|indexOf\\('\\.'|StringTokenizer|splitAsStream");
 
-    /** Where dots part something else than a topic, or a topic is built and not matched. */
+    /** Files that split other dotted text, or build topics without matching them. */
     private static final Set<String> OTHER_DOTS =
             Set.of(
                     "io/mpreg/engine/cache/EventRule.java",

@@ -87,8 +87,8 @@ final class ChannelFile implements DiskFile {
     }
 
     /**
-     * Whether a path leads to this file. Where the identity of a file changes while it is open, as
-     * some network file systems have it, what was written last decides.
+     * Returns whether a path leads to this file. Some network file systems change the identity of
+     * an open file; the last bytes written decide in that case.
      */
     boolean isAt(Path path) {
         try {
@@ -103,7 +103,7 @@ final class ChannelFile implements DiskFile {
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
-            // Nothing is known; a file that cannot be written fails by itself.
+            // The answer is unknown. An unwritable file will fail on its own.
             return true;
         }
     }
@@ -122,7 +122,7 @@ final class ChannelFile implements DiskFile {
         return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
     }
 
-    /** The result of an operation that has ended already, so this does not wait. */
+    /** Returns the result of an operation that has already finished. */
     private static int result(Future<Integer> operation) throws IOException {
         try {
             return operation.get();

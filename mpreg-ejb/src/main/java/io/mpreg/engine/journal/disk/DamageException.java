@@ -1,6 +1,6 @@
 package io.mpreg.engine.journal.disk;
 
-/** A journal holds something that was never written so. */
+/** Signals a damaged journal file, or one in a newer format. */
 public final class DamageException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -10,7 +10,6 @@ public final class DamageException extends Exception {
     private final long offset;
     private final boolean newer;
 
-    /** Something stands in a file that was never written so. */
     public static DamageException in(Disk disk, String file, long offset, String what) {
         return new DamageException(disk.name(), file, offset, what, false);
     }
@@ -43,7 +42,7 @@ public final class DamageException extends Exception {
         return offset;
     }
 
-    /** Whether a newer version wrote it, so that there is nothing to repair. */
+    /** Returns whether a newer version wrote the file, so there is nothing to repair. */
     public boolean newer() {
         return newer;
     }

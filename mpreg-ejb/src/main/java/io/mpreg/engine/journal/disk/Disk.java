@@ -5,45 +5,45 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder, as far as a journal needs it.
+ * The folder operations that a journal needs.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public interface Disk {
 
-    /** The folder, for messages. */
+    /** Returns the folder's name, for messages. */
     String name();
 
-    /** Keeps others out until the result is closed; null if another has the lock. */
+    /** Locks the folder until the result is closed; returns null if it is already locked. */
     @Nullable Lock lock() throws IOException;
 
-    /** The names of the files, in no order. */
+    /** Returns the file names in any order. */
     List<String> list() throws IOException;
 
     /** Opens a file that exists. */
     DiskFile open(String file) throws IOException;
 
     /**
-     * Makes a file with that many zeros, written and on stable storage; its name is only after
-     * {@link #forceNames}.
+     * Creates a file filled with zeros and forces it. Its name is durable only after {@link
+     * #forceNames}.
      */
     DiskFile allocate(String file, long bytes) throws IOException;
 
-    /** Gives a file another name, which must be free. */
+    /** Renames a file. The new name must be free. */
     void rename(String from, String to) throws IOException;
 
     void delete(String file) throws IOException;
 
-    /** Returns when all names given and taken are on stable storage. */
+    /** Forces the directory, making creations, renames and deletions durable. */
     void forceNames() throws IOException;
 
-    /** Whether a name still leads to a file that was opened by it. */
+    /** Returns whether a name still leads to an open file. */
     boolean holds(String file, DiskFile opened);
 
-    /** How many bytes can still be written. */
+    /** Returns the free space in bytes. */
     long free() throws IOException;
 
-    /** Others are kept out. */
+    /** An exclusive lock on the folder. */
     interface Lock extends AutoCloseable {
         @Override
         void close() throws IOException;

@@ -9,8 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Permissions of new files and folders: for the user of the server only, since records hold what
- * applications send. File systems without POSIX permissions keep their own rules.
+ * Permissions of new files and folders: owner only, because records hold application data. File
+ * systems without POSIX permissions keep their own rules.
  */
 final class FilePermissions {
 
@@ -30,13 +30,13 @@ final class FilePermissions {
         return attributes(path, FOLDER);
     }
 
-    /** Takes a file that is used anew away from others; one of another owner stays as it is. */
+    /** Restricts a recycled file to its owner. A file of another owner stays unchanged. */
     static void tighten(Path file) {
         if (isPosix(file)) {
             try {
                 Files.setPosixFilePermissions(file, FILE);
             } catch (IOException e) {
-                // A mount may have fixed permissions; the journal works all the same.
+                // A mount may have fixed permissions; the journal still works.
             }
         }
     }

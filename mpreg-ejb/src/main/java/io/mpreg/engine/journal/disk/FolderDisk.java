@@ -23,7 +23,7 @@ public final class FolderDisk implements Disk {
         this.folder = folder.toAbsolutePath().normalize();
     }
 
-    /** The folder, made if it is not there. */
+    /** Opens a folder, creating it if necessary. */
     public static FolderDisk create(Path folder) throws IOException {
         FolderDisk disk = new FolderDisk(folder);
         if (!Files.isDirectory(disk.folder)) {
@@ -84,7 +84,7 @@ public final class FolderDisk implements Disk {
     public void rename(String from, String to) throws IOException {
         Path named = folder.resolve(to);
         Files.move(folder.resolve(from), named, StandardCopyOption.ATOMIC_MOVE);
-        // Segments of released versions could be read by others, and are used again and again.
+        // Earlier versions created world-readable segments, and recycling keeps those files.
         FilePermissions.tighten(named);
     }
 
@@ -113,7 +113,7 @@ public final class FolderDisk implements Disk {
                 UninterruptibleChannels.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (AccessDeniedException e) {
-            // Windows opens no folders; its file system writes names in order by itself.
+            // Windows cannot open folders; its file system orders name changes itself.
             if (!System.getProperty("os.name", "").startsWith("Windows")) {
                 throw e;
             }

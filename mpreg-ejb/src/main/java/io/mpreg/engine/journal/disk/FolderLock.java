@@ -12,15 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to use a folder: a file lock keeps other processes out, a system property other
- * journals of this JVM.
+ * An exclusive lock on a folder. A file lock excludes other processes, and a system property
+ * excludes other journals in this JVM.
  *
- * <p>POSIX takes all locks of a process on a file away as soon as the process closes any descriptor
- * of that file. So a second journal must not so much as open the lock file, and has to know before
- * that the folder is in use. Applications have class loaders of their own, and with them static
- * fields of their own; the system properties are the one table that all share. The name of the
- * property is the identity of the folder in its file system (device and inode), which links, bind
- * mounts and relative paths do not change; where there is none it is the real path.
+ * <p>POSIX drops all of a process's locks on a file when the process closes any descriptor of that
+ * file, so a second journal must not even open the lock file. A static field cannot prevent that,
+ * because applications have their own class loaders; system properties are shared by all. The
+ * property name holds the folder's device and inode, which links, bind mounts and relative paths do
+ * not change. Without such an identity it holds the real path.
  */
 final class FolderLock implements Disk.Lock {
 
@@ -28,8 +27,8 @@ final class FolderLock implements Disk.Lock {
     private static final String PROPERTY = "io.mpreg.journal.open.";
 
     /**
-     * Channels of folders that a journal without the property has locked, such as one of an earlier
-     * build of MPREG in another application. To close one would take the lock away.
+     * Channels of folders locked by a journal that does not set the property, such as an earlier
+     * MPREG in another application. Closing such a channel would drop that journal's lock.
      */
     private static final Map<String, AsynchronousFileChannel> KEPT = new ConcurrentHashMap<>();
 
@@ -89,7 +88,7 @@ final class FolderLock implements Disk.Lock {
         try {
             channel.close();
         } finally {
-            // Last, so that nobody opens the file while it is locked.
+            // Clear the property last, so that no journal opens the file while it is locked.
             System.clearProperty(property);
         }
     }

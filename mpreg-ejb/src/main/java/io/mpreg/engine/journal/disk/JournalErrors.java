@@ -7,12 +7,11 @@ import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the errors of a journal: what, where, what to do. */
+/** Creates the journal's exceptions, each with the problem, the folder and the remedy. */
 public final class JournalErrors {
 
     private JournalErrors() {}
 
-    /** A read, write or force failed. */
     public static MpregStorageException failed(Disk disk, String doing, IOException cause) {
         if (cause instanceof MissingFileException) {
             return missing(disk, cause);
@@ -24,29 +23,29 @@ public final class JournalErrors {
                 cause);
     }
 
-    /** Files of an open journal are gone. */
+    /** Creates the error for deleted files of an open journal. */
     private static MpregStorageException missing(Disk disk, IOException cause) {
         return of(
                 ErrorCode.STORAGE,
                 "The journal in "
                         + disk.name()
-                        + " takes no messages any more: "
+                        + " no longer accepts messages: "
                         + cause.getMessage()
                         + ". Stop the node, put the folder back from a backup if you have one, and"
-                        + " start the node again; what was only in the deleted files is lost.",
+                        + " start the node again; data that was only in the deleted files is lost.",
                 Map.of("folder", disk.name()),
                 cause);
     }
 
-    /** No segment can be prepared, for another reason than want of space. */
+    /** Creates the error for a segment that cannot be prepared although there is space. */
     public static MpregStorageException unprepared(Disk disk, IOException cause) {
         return of(
                 ErrorCode.STORAGE,
                 "The journal in "
                         + disk.name()
-                        + " cannot make a further file: "
+                        + " cannot create another file: "
                         + (cause.getMessage() == null ? cause : cause.getMessage())
-                        + ". It tries again every second, and goes on by itself.",
+                        + ". It retries every second and resumes automatically.",
                 Map.of("folder", disk.name()),
                 cause);
     }
@@ -58,12 +57,12 @@ public final class JournalErrors {
                         + disk.name()
                         + " is full: "
                         + why
-                        + ". Consume messages or free space; it goes on by itself.",
+                        + ". Consume messages or free space; it resumes automatically.",
                 Map.of("folder", disk.name(), "reason", why),
                 null);
     }
 
-    /** There is no space to begin with. */
+    /** Creates the error for a disk that is too full to open the journal. */
     public static MpregStorageException unopened(Disk disk, String why) {
         return of(
                 ErrorCode.STORAGE_FULL,

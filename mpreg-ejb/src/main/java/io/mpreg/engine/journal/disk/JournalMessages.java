@@ -4,17 +4,20 @@ import java.io.File;
 import java.io.IOException;
 
 /**
- * Sentences about a journal in trouble: what, where, what to do. The commands for stopped nodes say
- * them without the classes of the API, which are not in the jar of the engine.
+ * Error texts that the journal shares with its command line. They use no API class, because the
+ * command runs with the engine's jar alone.
  */
 public final class JournalMessages {
 
     private static final String MAIN_CLASS = "io.mpreg.engine.journal.JournalCommand";
 
-    /** The commands, with the jar of the engine at hand. */
+    /** The command line for an operator who has the engine's jar. */
     public static final String COMMAND = "java -cp mpreg-ejb.jar " + MAIN_CLASS;
 
-    /** The same with nothing but a deployed EAR; a server may deploy what lies beside that. */
+    /**
+     * The command line for an operator who has only the EAR. It unpacks elsewhere, because a server
+     * may deploy files next to the EAR.
+     */
     private static final String FROM_EAR =
             "unzip -o mpreg.ear mpreg-ejb.jar -d /tmp && java -cp /tmp/mpreg-ejb.jar " + MAIN_CLASS;
 
@@ -22,7 +25,6 @@ public final class JournalMessages {
 
     private JournalMessages() {}
 
-    /** A read, write or force failed. */
     public static String failed(Disk disk, String doing, IOException cause) {
         return "The journal in "
                 + disk.name()
@@ -51,7 +53,7 @@ public final class JournalMessages {
                         + quoted(damage.folder());
     }
 
-    /** A path as a shell takes it for one word. */
+    /** Quotes a path as one shell word. */
     private static String quoted(String path) {
         if (path.matches(PLAIN)) {
             return path;

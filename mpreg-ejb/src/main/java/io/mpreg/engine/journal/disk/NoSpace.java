@@ -10,12 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Tells a full disk, or a used quota, from one that fails. Java hands on only the text of the
- * system's error.
+ * Distinguishes a full disk or quota from a failing disk. Java exposes only the system's error
+ * text.
  */
 public final class NoSpace {
 
-    /** As Linux (glibc and musl), macOS, AIX and Windows say it. */
+    /** The texts of Linux (glibc and musl), macOS, AIX and Windows. */
     private static final List<String> TEXTS =
             List.of(
                     "no space left on device",
@@ -27,12 +27,12 @@ public final class NoSpace {
                     "not enough space in the file system",
                     "the disk is full");
 
-    /** A device of Linux that is always full. */
+    /** A Linux device that is always full. */
     private static final Path FULL = Path.of("/dev/full");
 
     private NoSpace() {}
 
-    /** Whether an operation failed for want of space. */
+    /** Returns whether an operation failed for lack of space. */
     public static boolean caused(IOException failure) {
         String reason = reason(failure);
         return means(reason) || !reason.isEmpty() && reason.equals(localizedText().orElse(""));
@@ -43,7 +43,7 @@ public final class NoSpace {
         return TEXTS.stream().anyMatch(text::contains);
     }
 
-    /** The reason alone: the message of some exceptions begins with the path. */
+    /** Returns the reason without the path that some messages start with. */
     private static String reason(IOException failure) {
         String reason =
                 failure instanceof FileSystemException named
@@ -52,7 +52,7 @@ public final class NoSpace {
         return reason == null ? "" : reason;
     }
 
-    /** The system's text in the language of the server's user, which need not be English. */
+    /** Returns the system's text in the locale of the server's user. */
     private static Optional<String> localizedText() {
         if (!Files.exists(FULL) || Files.isRegularFile(FULL)) {
             return Optional.empty();

@@ -11,11 +11,10 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The only way by which a journal opens anything.
+ * The factory of all channels of a journal.
  *
- * <p>A {@code FileChannel} closes itself when a thread that uses it is interrupted, and fails the
- * operation. An {@code AsynchronousFileChannel} does neither; with an executor that runs everything
- * at once it is a channel for blocking operations.
+ * <p>A {@code FileChannel} closes and fails the operation when its thread is interrupted. An {@code
+ * AsynchronousFileChannel} does neither, and with a direct executor its operations are blocking.
  */
 final class UninterruptibleChannels {
 
@@ -23,7 +22,7 @@ final class UninterruptibleChannels {
 
     private UninterruptibleChannels() {}
 
-    /** Opens a file or folder; what this creates is for its owner only. */
+    /** Opens a file or folder; a new file is accessible to its owner only. */
     static AsynchronousFileChannel open(Path path, OpenOption... options) throws IOException {
         Set<OpenOption> all = Set.of(options);
         boolean creates =

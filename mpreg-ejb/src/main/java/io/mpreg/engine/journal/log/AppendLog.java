@@ -24,10 +24,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of the chain, where records get their places and wait for the writer.
+ * The append end of the segment chain, where records get their positions and wait for the writer.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; one lock, under which nothing is read
- * from or written to the disk.
+ * <p><b>Threads.</b> Thread-safe. This class owns the journal's lock; no disk I/O happens under it.
  */
 public final class AppendLog {
 
@@ -63,48 +62,54 @@ public final class AppendLog {
         this.batches = new PendingBatches(new WriteBuffers(settings.bufferBytes(), kept));
     }
 
-    /** Says how to wake the threads of the journal. */
+    /** Sets the actions that wake the journal's threads. */
     public void wakeWith(Runnable writer, Runnable keeper) {
         writerWake = writer;
         keeperWake = keeper;
     }
 
-    /** Lets the keeper look what there is to do. */
     void wakeKeeper() {
         keeperWake.run();
     }
 
-    /** Lets the writer look what there is to do. */
     public void wakeWriter() {
         writerWake.run();
     }
 
     /**
-     * Gives a record its place, and wakes the writer for it.
+     * Assigns a position to a record and wakes the writer.
      *
      * @param wait whether to wait for room
      */
     public long add(
-            NewRecord part, ReserveUse kind, SyncLevel level, AppendListener done, boolean wait) {
-        long position = addWithoutWake(part, kind, level, done, wait);
+            NewRecord part,
+            ReserveUse kind,
+            SyncLevel level,
+            AppendListener listener,
+            boolean wait) {
+        long position = addWithoutWake(part, kind, level, listener, wait);
         writerWake.run();
         return position;
     }
 
-    /** The same for a caller that sees to the writing. */
+    /** Assigns a position to a record; the caller must get it written. */
     public long addWithoutWake(
-            NewRecord part, ReserveUse kind, SyncLevel level, AppendListener done, boolean wait) {
+            NewRecord part,
+            ReserveUse kind,
+            SyncLevel level,
+            AppendListener listener,
+            boolean wait) {
         lock.lock();
         try {
             admit(part, kind, wait);
-            return place(part, level, done);
+            return place(part, level, listener);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Marks records as dead and places the record that says so. */
-    public void release(long[] positions, SyncLevel level, AppendListener done, boolean wait) {
+    /** Marks records as dead and appends the release record. */
+    public void release(long[] positions, SyncLevel level, AppendListener listener, boolean wait) {
         lock.lock();
         try {
             NewRecord.Release most = new NewRecord.Release(positions);
@@ -121,20 +126,16 @@ public final class AppendLog {
                 }
             }
             counters.releases += count;
-            // Also without any it waits behind those that were released before it.
-            place(new NewRecord.Release(Arrays.copyOf(dead, count)), level, done);
+            // Even an empty release is appended, so that it is confirmed after earlier ones.
+            place(new NewRecord.Release(Arrays.copyOf(dead, count)), level, listener);
         } finally {
             lock.unlock();
         }
         writerWake.run();
     }
 
-    /**
-     * Moves a record, if it still lives.
-     *
-     * @return its new position; negative if it is dead
-     */
-    public long move(JournalRecord entry, AppendListener done) {
+    /** Moves a live record and returns its new position; negative if it is dead. */
+    public long move(JournalRecord entry, AppendListener listener) {
         lock.lock();
         try {
             if (!chain.isLive(entry.position())) {
@@ -142,7 +143,7 @@ public final class AppendLog {
             }
             NewRecord.Moved part = new NewRecord.Moved(entry);
             admit(part, ReserveUse.MOVE, false);
-            long to = place(part, SyncLevel.DISK, done);
+            long to = place(part, SyncLevel.DISK, listener);
             chain.markDead(entry.position());
             movedPositions.put(entry.position(), to);
             return to;
@@ -162,12 +163,12 @@ public final class AppendLog {
         return chain.roll();
     }
 
-    /** Whether the writer has something to do; cheap. */
+    /** Returns whether the writer has work, without locking. */
     public boolean hasWork() {
         return work;
     }
 
-    /** Hands all batches that wait to the writer, in their order. */
+    /** Hands all pending batches to the writer, in order. */
     List<WriteBatch> take() {
         lock.lock();
         try {
@@ -178,18 +179,18 @@ public final class AppendLog {
         }
     }
 
-    /** Says that batches are in their files, so that readers find them there. */
-    void written(List<WriteBatch> done) {
+    /** Marks batches as written, so that readers use the files. */
+    void written(List<WriteBatch> written) {
         lock.lock();
         try {
-            counters.pendingBytes -= batches.written(done);
+            counters.pendingBytes -= batches.written(written);
             room.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Says that records were confirmed. */
+    /** Frees the capacity of confirmed records. */
     void confirmed(long records) {
         lock.lock();
         try {
@@ -200,7 +201,7 @@ public final class AppendLog {
         }
     }
 
-    /** Where the idle writer may put a mark; null if there is something to do, or no room. */
+    /** Returns the place for an idle mark; null if batches are pending or the head is full. */
     @Nullable Place idlePlace() {
         lock.lock();
         try {
@@ -213,7 +214,7 @@ public final class AppendLog {
         }
     }
 
-    /** Ends the taking in. */
+    /** Fails the journal permanently and returns its first failure. */
     public MpregStorageException fail(MpregStorageException cause) {
         MpregStorageException first = condition.fail(cause);
         supplied();
@@ -224,7 +225,7 @@ public final class AppendLog {
         return condition.failure() != null;
     }
 
-    /** Says why no segment can be added; null when it can. */
+    /** Sets the reason why no segment can be added; null clears it. */
     public void full(@Nullable MpregStorageException why) {
         condition.full(why);
         supplied();
@@ -234,7 +235,7 @@ public final class AppendLog {
         return condition.full() != null || condition.blocked() != null;
     }
 
-    /** Says why what waits cannot be written at present; null when it can. */
+    /** Sets the reason why pending batches cannot be written; null clears it. */
     void blocked(@Nullable MpregStorageException why) {
         condition.blocked(why);
         supplied();
@@ -244,14 +245,13 @@ public final class AppendLog {
         return condition.blocked() != null;
     }
 
-    /** Takes nothing in any more; false if it was so already. */
+    /** Stops accepting records; returns false if already closed. */
     public boolean close() {
         boolean first = condition.close();
         supplied();
         return first;
     }
 
-    /** How many positions were released. */
     public long releases() {
         lock.lock();
         try {
@@ -261,7 +261,7 @@ public final class AppendLog {
         }
     }
 
-    /** Runs something under the lock. */
+    /** Runs an action on the chain under the lock. */
     public <T extends @Nullable Object> T with(Function<SegmentChain, T> action) {
         lock.lock();
         try {
@@ -271,7 +271,7 @@ public final class AppendLog {
         }
     }
 
-    /** Lets appenders look again at whether there is room. */
+    /** Wakes the appenders that wait for room. */
     public void supplied() {
         lock.lock();
         try {
@@ -281,7 +281,7 @@ public final class AppendLog {
         }
     }
 
-    /** Where a record is now, and its bytes if they are not in the file yet; null if it is gone. */
+    /** Locates a record; returns null if it is dead. */
     @Nullable Found find(long position) {
         lock.lock();
         try {
@@ -291,7 +291,7 @@ public final class AppendLog {
         }
     }
 
-    /** The same of several. */
+    /** Locates several records under one lock. */
     @Nullable Found[] find(long[] positions, int count) {
         @Nullable Found[] found = new @Nullable Found[count];
         lock.lock();
@@ -328,7 +328,7 @@ public final class AppendLog {
     /** Returns when there is room for the record, or throws. */
     private void admit(NewRecord part, ReserveUse kind, boolean wait) {
         int bytes = RecordFormat.align(part.length());
-        // A record that moves may come from a time of larger segments.
+        // A moved record may date from a larger segment size.
         boolean large =
                 kind == ReserveUse.RECORD
                         ? part.length() - RecordFormat.HEAD > settings.maxRecordBytes()
@@ -339,7 +339,7 @@ public final class AppendLog {
                     ErrorCode.PAYLOAD_TOO_LARGE,
                     "A record of "
                             + (part.length() - RecordFormat.HEAD)
-                            + " bytes is larger than a segment of the journal takes: "
+                            + " bytes exceeds the journal's record limit of "
                             + settings.maxRecordBytes()
                             + " bytes.");
         }
@@ -422,7 +422,7 @@ public final class AppendLog {
                         RETRY_AFTER_MS);
     }
 
-    private long place(NewRecord part, SyncLevel level, AppendListener done) {
+    private long place(NewRecord part, SyncLevel level, AppendListener listener) {
         int length = part.length();
         int bytes = RecordFormat.align(length);
         if (!fitsHead(bytes)) {
@@ -441,7 +441,7 @@ public final class AppendLog {
         part.put(batch.buffer, at, nextSequence);
         RecordFormat.seal(batch.buffer, at, length, batch.segment.header.salt(), offset);
         long position = RecordFormat.position(batch.segment.number(), offset);
-        batch.added(bytes, position, level, done);
+        batch.added(bytes, position, level, listener);
         if (part.isLive()) {
             batch.segment.markLive(offset, length);
             counters.appended++;
@@ -458,9 +458,10 @@ public final class AppendLog {
     record Place(Segment segment, int offset, long sequence) {}
 
     /**
-     * Where a record was found.
+     * The location of a record.
      *
-     * @param bytes the record itself if it was not in the file yet; else the segment is pinned
+     * @param bytes the record if it is not in the file yet; otherwise null, and the segment is
+     *     pinned
      */
     record Found(long position, Segment segment, @Nullable ByteBuffer bytes) {}
 }

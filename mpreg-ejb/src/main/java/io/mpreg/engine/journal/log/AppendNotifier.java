@@ -8,10 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that tell appenders what became of their records. What a listener throws is logged and
- * does no harm to others.
+ * Notifies append listeners. A listener's exception is logged and does not affect other listeners.
  *
- * <p><b>Threads.</b> Guarded by the writer's pen, but for {@link #within}.
+ * <p><b>Threads.</b> Guarded by the write lock, except for {@link #within}.
  */
 final class AppendNotifier {
 
@@ -19,12 +18,12 @@ final class AppendNotifier {
 
     private volatile Consumer<Runnable> scope = Runnable::run;
 
-    /** Says within what appenders are told. */
+    /** Sets the scope in which the listeners of one round are notified. */
     void within(Consumer<Runnable> turn) {
         scope = turn;
     }
 
-    /** Tells the appenders of one level; returns how many they are. */
+    /** Notifies the listeners of one sync level and returns their number. */
     long notifyListeners(List<WriteBatch> batches, boolean forced) {
         long count = 0;
         for (WriteBatch batch : batches) {
@@ -36,7 +35,7 @@ final class AppendNotifier {
             try {
                 scope.accept(() -> confirmAll(batches, forced));
             } catch (RuntimeException e) {
-                LOG.log(Logger.Level.ERROR, "those who wait for the journal cannot be told", e);
+                LOG.log(Logger.Level.ERROR, "cannot notify the journal's listeners", e);
             }
         }
         return count;
@@ -53,9 +52,9 @@ final class AppendNotifier {
     }
 
     /**
-     * Tells that the journal failed; returns how many are told.
+     * Notifies listeners of a failure and returns their number.
      *
-     * @param written whether those know already who only wanted their record written
+     * @param written whether the records that need no force are already confirmed
      */
     long fail(List<WriteBatch> batches, boolean written, MpregStorageException failure) {
         long records = 0;
@@ -71,12 +70,12 @@ final class AppendNotifier {
     }
 
     private static void notifyListeners(
-            AppendListener done, long position, @Nullable MpregStorageException failure) {
+            AppendListener listener, long position, @Nullable MpregStorageException failure) {
         try {
             if (failure == null) {
-                done.onDurable(position);
+                listener.onDurable(position);
             } else {
-                done.onFailure(failure);
+                listener.onFailure(failure);
             }
         } catch (RuntimeException e) {
             LOG.log(Logger.Level.ERROR, "a listener of the journal failed", e);

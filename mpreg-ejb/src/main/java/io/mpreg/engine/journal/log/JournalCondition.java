@@ -6,11 +6,9 @@ import io.mpreg.engine.journal.spi.JournalState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reasons why a journal takes no records: a failure, which is for good, and want of space,
- * which passes.
+ * The reasons why a journal refuses records: a permanent failure or a temporary lack of space.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. The log sets it, and wakes those who
- * wait for room then.
+ * <p><b>Threads.</b> Thread-safe. The append log sets them and then wakes waiting appenders.
  */
 final class JournalCondition {
 
@@ -19,7 +17,7 @@ final class JournalCondition {
     private volatile @Nullable MpregStorageException full;
     private volatile @Nullable MpregStorageException blocked;
 
-    /** Why records and releases are refused for good; the first reason counts. */
+    /** Records a permanent failure and returns the first one. */
     synchronized MpregStorageException fail(MpregStorageException cause) {
         MpregStorageException first = failure == null ? cause : failure;
         failure = first;
@@ -30,7 +28,7 @@ final class JournalCondition {
         return failure;
     }
 
-    /** Says why no segment can be added; null when it can. */
+    /** Sets the reason why no segment can be added; null clears it. */
     void full(@Nullable MpregStorageException why) {
         full = why;
     }
@@ -39,7 +37,7 @@ final class JournalCondition {
         return full;
     }
 
-    /** Says why what waits cannot be written at present; null when it can. */
+    /** Sets the reason why pending batches cannot be written; null clears it. */
     void blocked(@Nullable MpregStorageException why) {
         blocked = why;
     }
@@ -48,7 +46,7 @@ final class JournalCondition {
         return blocked;
     }
 
-    /** Notes the end; false if that was done before. */
+    /** Marks the journal closed; returns false if it already was. */
     synchronized boolean close() {
         boolean first = !closed;
         closed = true;
@@ -70,7 +68,7 @@ final class JournalCondition {
         return reason.code() == ErrorCode.STORAGE_FULL ? JournalState.FULL : JournalState.FAILED;
     }
 
-    /** What, where, what to do; empty if all is well. */
+    /** Returns the problem and its remedy, or an empty string. */
     String text() {
         MpregStorageException reason = reason();
         return reason == null || reason.getMessage() == null ? "" : reason.getMessage();

@@ -6,13 +6,13 @@ import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.RecoveryReport;
 
 /**
- * What a log counts since its opening.
+ * The counters of the append log since it opened.
  *
  * <p><b>Threads.</b> Guarded by the journal's lock.
  */
 public final class JournalCounters {
 
-    /** Records taken. */
+    /** Accepted records. */
     long appended;
 
     /** Positions released. */
@@ -31,10 +31,9 @@ public final class JournalCounters {
     long pendingRecords;
 
     /**
-     * The journal at this moment.
+     * Combines all counters into a status.
      *
-     * @param reason why it is not well; else empty
-     * @param others what others count
+     * @param reason the current problem, or empty
      */
     JournalStatus status(JournalState state, String reason, SegmentChain chain, Others others) {
         return new JournalStatus(
@@ -57,13 +56,6 @@ public final class JournalCounters {
                 others.recovery);
     }
 
-    /**
-     * What the other parts of a journal count.
-     *
-     * @param forces forces of the log
-     * @param moved records that compaction moved
-     * @param recycled segments used again
-     * @param recovery what the opening found
-     */
+    /** The counters of the writer, the keeper and recovery. */
     public record Others(long forces, long moved, long recycled, RecoveryReport recovery) {}
 }

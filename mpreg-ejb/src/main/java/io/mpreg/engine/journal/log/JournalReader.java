@@ -18,20 +18,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records by their positions: one, or those that lie near each other in one go.
+ * Reads records by position, singly or in runs of neighbours.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. A segment that is read is pinned, so
- * that it is not used again meanwhile.
+ * <p><b>Threads.</b> Thread-safe. A segment is pinned during a read, so it cannot be recycled.
  */
 public final class JournalReader {
 
-    /** How much is read at the most where records are read together. */
+    /** The maximum size of a combined read. */
     static final int BLOCK = 256 << 10;
 
-    /** Records whose beginnings are farther apart are not read together. */
+    /** The maximum distance between the starts of records in a combined read. */
     public static final int NEAR = 16 << 10;
 
-    /** How many may read together at the same time; others read one by one meanwhile. */
+    /** The maximum number of concurrent combined reads; further callers read singly. */
     public static final int BLOCKS = 4;
 
     private static final int FIRST = 2048;
@@ -48,7 +47,7 @@ public final class JournalReader {
         this.log = log;
     }
 
-    /** Reads one, into buffers of the caller's own; empty if it is gone. */
+    /** Reads a record into buffers that the caller owns; empty if it is dead. */
     public Optional<JournalRecord> read(long position) {
         AppendLog.Found found = log.find(position);
         if (found == null) {
@@ -69,7 +68,7 @@ public final class JournalReader {
         }
     }
 
-    /** Reads those that can be read together with others; says nothing of the rest. */
+    /** Reads the records that have neighbours and skips the rest. */
     public void readTogether(long[] positions, int count, RecordSink into) {
         ByteBuffer block = block();
         if (block == null) {
@@ -106,7 +105,9 @@ public final class JournalReader {
         }
     }
 
-    /* A block that nobody uses; null if all are in use. */
+    /*
+     * Returns a free block, or null if all are in use.
+     */
     private @Nullable ByteBuffer block() {
         ByteBuffer free = blocks.poll();
         if (free != null || made.get() >= BLOCKS || made.incrementAndGet() > BLOCKS) {
@@ -115,7 +116,9 @@ public final class JournalReader {
         return ByteBuffer.allocateDirect(BLOCK);
     }
 
-    /* The end of those that are read in one go. */
+    /*
+     * Returns the end index of a run of neighbours.
+     */
     private static int run(Wanted[] all, int from, int end) {
         AppendLog.Found first = all[from].found;
         int to = from + 1;
@@ -136,7 +139,7 @@ public final class JournalReader {
         try {
             segment.file.read(block, begin);
         } catch (IOException e) {
-            // Who asks for one of them alone gets to know.
+            // The single read that follows reports the error.
             return;
         }
         block.flip();
@@ -174,7 +177,7 @@ public final class JournalReader {
         if (!sound
                 || bytes.position() < length
                 || !RecordFormat.isValid(bytes, 0, length, segment.header.salt(), offset)) {
-            throw DamageException.in(disk, segment.name(), offset, "the record is not sound");
+            throw DamageException.in(disk, segment.name(), offset, "the record is invalid");
         }
         return SegmentReader.entry(bytes.clear(), 0, position);
     }

@@ -20,25 +20,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and forces what waits, all in one go.
+ * Writes and forces all pending batches together (group commit).
  *
- * <p>Two orders make the log readable after a crash: a segment is forced before anything is written
- * into the next, and a mark is written with what is known to be forced at that time.
+ * <p>Two rules keep the log readable after a crash: a segment is forced before the next is written,
+ * and each mark states the highest sequence forced so far.
  *
- * <p>Batches that find no space wait, and are written again at the same place: a file system that
- * copies on write needs free space even for what is written over.
+ * <p>Batches that find no space wait and are rewritten at the same offset. A copy-on-write file
+ * system needs free space even for overwriting.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; one has the pen. Its fields are guarded
- * by the pen.
+ * <p><b>Threads.</b> Thread-safe. The write lock guards the fields.
  */
 public final class JournalWriter {
 
     private static final Logger LOG = System.getLogger(JournalWriter.class.getName());
 
-    /** How often it is checked that the file that is written is still in the folder. */
+    /** The interval between checks that the current file is still in the folder. */
     private static final long FOLDER_CHECK_NANOS = 100_000_000;
 
-    /** How soon a write that found no space is tried again. */
+    /** The retry interval of a write that found no space. */
     private static final long RETRY_NANOS = 50_000_000;
 
     private final Disk disk;
@@ -66,9 +65,11 @@ public final class JournalWriter {
     private volatile Runnable makeRoom = () -> {};
 
     /**
-     * @param current the head, forced
-     * @param end where its next record goes
-     * @param last the sequence of its last record
+     * Creates a writer.
+     *
+     * @param current the head, already forced
+     * @param end the next record's offset
+     * @param last the last record's sequence
      */
     public JournalWriter(
             Disk disk, AppendLog log, Clock clock, Segment current, int end, long last) {
@@ -85,36 +86,35 @@ public final class JournalWriter {
         this.lastMarked = last;
     }
 
-    /** Says within what appenders are told. */
+    /** Sets the scope in which the listeners of one round are notified. */
     public void notifyWithin(Consumer<Runnable> turn) {
         notifier.within(turn);
     }
 
-    /** Says how to free some space for what is written over; called with the pen. */
+    /** Sets the action that frees space for an overwrite. It runs under the write lock. */
     public void onNoSpace(Runnable action) {
         makeRoom = action;
     }
 
-    /** How often the log was forced. */
     public long forces() {
         return forces;
     }
 
-    /** The sequence up to which everything is on stable storage. */
+    /** Returns the highest sequence on stable storage. */
     public long lastForced() {
         return lastForced;
     }
 
-    /** The number of the segment that is written now; those before it are complete and forced. */
+    /** Returns the current segment's number. Earlier segments are complete and forced. */
     public long segment() {
         return segment;
     }
 
     /**
-     * Writes what waits.
+     * Writes the pending batches.
      *
-     * @param wait whether to wait for the pen
-     * @return false if there was nothing to write, no space for it, or another thread is at it
+     * @param wait whether to wait for the write lock
+     * @return false if nothing is pending, there is no space, or another thread is writing
      */
     public boolean round(boolean wait) {
         if (writeLock.isHeldByCurrentThread() || !wait && !writeLock.tryLock()) {
@@ -135,12 +135,12 @@ public final class JournalWriter {
         }
     }
 
-    /** Lets nothing wait for space any longer: what finds none from now on has failed. */
+    /** Makes lack of space a failure from now on. */
     public void stopWaitingForSpace() {
         finishing = true;
     }
 
-    /** Writes what waits, forces everything, and says in the log that it did. */
+    /** Writes and forces the pending batches and a final mark. */
     public void finish() {
         stopWaitingForSpace();
         round(true);
@@ -159,7 +159,9 @@ public final class JournalWriter {
         }
     }
 
-    /* False if something still waits for space. */
+    /*
+     * Returns false if batches still wait for space.
+     */
     private boolean write() {
         if (log.failed()) {
             fail(null);
@@ -179,7 +181,7 @@ public final class JournalWriter {
         return !blocked;
     }
 
-    /** Writes the batches in their order; returns why those that are left found no space. */
+    /** Writes the batches in order; returns the out-of-space error that stopped it, if any. */
     private @Nullable IOException putAll() throws IOException {
         IOException noSpace = null;
         int count = 0;
@@ -218,14 +220,16 @@ public final class JournalWriter {
         }
         ByteBuffer content = batch.content();
         putMark(content, current, batch.offset, batch.firstSequence);
-        // Also if only a part of it is written.
+        // Set first, because a failed write may be partial.
         dirty = true;
         current.file.write(content, batch.offset);
         end = batch.nextOffset();
         lastWritten = batch.firstSequence + batch.records() - 1;
     }
 
-    /* Whoever deletes the folder shall not be told for long that messages are safe in it. */
+    /*
+     * Stops confirmations soon after the folder is deleted.
+     */
     private void checkFolder() throws MissingFileException {
         long now = clock.nanos();
         if (now - lastFolderCheck >= FOLDER_CHECK_NANOS) {
@@ -234,7 +238,7 @@ public final class JournalWriter {
         }
     }
 
-    /** Forces the log if a record that was written wants it. */
+    /** Forces the log if any written record requires it. */
     private void forceAll() throws IOException {
         boolean force = false;
         for (WriteBatch batch : unforced) {
@@ -266,7 +270,7 @@ public final class JournalWriter {
         lastForced = lastWritten;
     }
 
-    /** Leaves word that the last records are safe, for a start after the process was killed. */
+    /** Writes a mark that the last records are forced, for recovery after a kill. */
     private void idleMark() throws IOException {
         AppendLog.Place place = lastMarked < lastForced ? log.idlePlace() : null;
         if (place == null || place.segment() != current) {
@@ -278,7 +282,7 @@ public final class JournalWriter {
             current.file.write(mark, place.offset());
             lastMarked = lastForced;
         } catch (IOException e) {
-            // It can be done without; the next batch will tell whether there is space.
+            // The mark is optional; the next batch will detect the lack of space.
             if (!NoSpace.caused(e)) {
                 throw e;
             }
@@ -290,7 +294,7 @@ public final class JournalWriter {
         RecordFormat.seal(buffer, 0, RecordFormat.HEAD, segment.header.salt(), offset);
     }
 
-    /** Notes whether something waits for space. */
+    /** Enters or leaves the state of waiting for space. */
     private void block(@Nullable IOException noSpace) {
         if (noSpace == null) {
             if (blocked) {
@@ -312,7 +316,7 @@ public final class JournalWriter {
         makeRoom.run();
     }
 
-    /** Ends the journal, and tells all who still wait. */
+    /** Fails the journal and notifies all waiting listeners. */
     private void fail(@Nullable IOException cause) {
         MpregStorageException failure =
                 log.fail(

@@ -8,20 +8,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Where the records went that were moved lately.
+ * The new positions of recently moved records.
  *
  * <p><b>Threads.</b> Guarded by the journal's lock.
  */
 final class MovedPositions {
 
-    /** As many further moves a position is understood at least. */
+    /** The minimum number of further moves for which an old position stays usable. */
     static final int MOVES = 262_144;
 
     private final Map<Long, Moves> moves = new HashMap<>();
     private final Deque<Long> order = new ArrayDeque<>();
     private int records;
 
-    /** Notes a move; those of one segment come in the order of their offsets. */
+    /** Records a move. Moves from one segment must come in offset order. */
     void put(long from, long to) {
         Moves segment =
                 moves.computeIfAbsent(
@@ -37,7 +37,7 @@ final class MovedPositions {
         }
     }
 
-    /** Where a record is now; the position itself if nothing is known about it. */
+    /** Returns a record's current position, or the argument if no move is known. */
     long resolve(long position) {
         long at = position;
         while (true) {

@@ -4,19 +4,17 @@ import io.mpreg.engine.journal.segment.RecordFormat;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import java.nio.ByteBuffer;
 
-/** A record to be, without its place. */
+/** A record that has no position yet. */
 public sealed interface NewRecord {
 
-    /** How many bytes it takes, without padding. */
+    /** Returns the size in bytes, without padding. */
     int length();
 
-    /** Whether it counts as a live record of an appender. */
+    /** Returns whether this counts as a live data record. */
     boolean isLive();
 
     /**
-     * Puts it into a buffer, but for the checksum; called under the journal's lock.
-     *
-     * @param at where it begins
+     * Encodes the record at a buffer offset, without its checksum. Called under the journal's lock.
      */
     void put(ByteBuffer buffer, int at, long sequence);
 

@@ -10,8 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches that are not in their files yet: one that is being filled, those that wait, and those
- * that the writer has.
+ * The unwritten batches: the open one, the waiting ones, and those that the writer has taken.
  *
  * <p><b>Threads.</b> Guarded by the journal's lock.
  */
@@ -26,12 +25,12 @@ final class PendingBatches {
         this.buffers = buffers;
     }
 
-    /** Whether a record of that many bytes goes into the batch that is being filled. */
+    /** Returns whether a record of this size fits into the open batch. */
     boolean hasRoom(int bytes) {
         return open != null && open.hasRoom(bytes);
     }
 
-    /** The batch that is being filled; a new one if there is none. */
+    /** Returns the open batch, creating one if necessary. */
     WriteBatch open(Segment segment, int offset, long sequence, int bytes) {
         WriteBatch batch = open;
         if (batch == null) {
@@ -42,7 +41,7 @@ final class PendingBatches {
         return batch;
     }
 
-    /** Lets the batch that is being filled wait for the writer. */
+    /** Queues the open batch for the writer. */
     void close() {
         if (open != null) {
             waiting.addLast(open);
@@ -50,7 +49,7 @@ final class PendingBatches {
         }
     }
 
-    /** Hands everything that waits to the writer. */
+    /** Hands the open and the waiting batches to the writer. */
     List<WriteBatch> take() {
         close();
         List<WriteBatch> taken = List.copyOf(waiting);
@@ -59,11 +58,7 @@ final class PendingBatches {
         return taken;
     }
 
-    /**
-     * Takes back what has been written.
-     *
-     * @return how many bytes that were
-     */
+    /** Recycles written batches and returns their size in bytes. */
     long written(List<WriteBatch> batches) {
         long bytes = 0;
         for (WriteBatch batch : batches) {
@@ -79,7 +74,7 @@ final class PendingBatches {
         return open == null && waiting.isEmpty() && writing.isEmpty();
     }
 
-    /** A copy of the record at an offset, if it is not in the file yet. */
+    /** Returns a copy of the record at an offset if it is not in the file yet. */
     @Nullable ByteBuffer find(Segment segment, int offset) {
         WriteBatch holder = offset < segment.written() ? null : holder(segment, offset);
         if (holder == null) {

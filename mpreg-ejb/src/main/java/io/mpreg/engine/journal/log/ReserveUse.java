@@ -2,16 +2,16 @@ package io.mpreg.engine.journal.log;
 
 import io.mpreg.engine.journal.spi.JournalSettings;
 
-/** How deep into the reserve of prepared segments a record may go. */
+/** The part of the reserve of spare segments that a record may use. */
 public enum ReserveUse {
-    /** A record of an appender: leaves the reserve alone. */
+    /** A data record, which leaves the reserve untouched. */
     RECORD(JournalSettings.RESERVE),
-    /** A record that compaction moves, or that says what became of another: leaves one segment. */
+    /** A moved record or a note about another record, which leaves one spare. */
     MOVE(1),
-    /** A release: may use everything. */
+    /** A release, which may use all spares. */
     RELEASE(0);
 
-    /** How many prepared segments must be there, and after one is begun must be left. */
+    /** The number of spares that must remain after the record is placed. */
     final int sparesLeft;
 
     ReserveUse(int spared) {

@@ -10,8 +10,8 @@ import java.util.Arrays;
 /**
  * Records of one segment that are written together, after a mark.
  *
- * <p><b>Threads.</b> Guarded by the journal's lock until the writer takes it; then it changes no
- * more, but for the mark, which nobody reads.
+ * <p><b>Threads.</b> Guarded by the journal's lock until the writer takes the batch. After that
+ * only the mark changes, and no reader looks at the mark.
  */
 final class WriteBatch {
 
@@ -26,10 +26,7 @@ final class WriteBatch {
     private int end = RecordFormat.HEAD;
     private boolean force;
 
-    /**
-     * @param offset where in the segment it will stand
-     * @param buffer where its records are collected
-     */
+    /** Creates an empty batch for an offset in a segment. */
     WriteBatch(Segment segment, int offset, long firstSequence, ByteBuffer buffer) {
         this.segment = segment;
         this.offset = offset;
@@ -37,30 +34,30 @@ final class WriteBatch {
         this.buffer = buffer;
     }
 
-    /** Whether a record of that many bytes, padding included, finds room. */
+    /** Returns whether a record of this size, padding included, fits. */
     boolean hasRoom(int bytes) {
         return bytes <= buffer.capacity() - end;
     }
 
-    /** Where the next record stands in the buffer. */
+    /** Returns the next record's offset in the buffer. */
     int end() {
         return end;
     }
 
-    /** Where the next record stands in the segment. */
+    /** Returns the next record's offset in the segment. */
     int nextOffset() {
         return offset + end;
     }
 
-    /** Takes in a record that has been put at {@link #end}. */
-    void added(int bytes, long position, SyncLevel level, AppendListener done) {
+    /** Registers a record that was put at {@link #end}. */
+    void added(int bytes, long position, SyncLevel level, AppendListener listener) {
         if (count == positions.length) {
             positions = Arrays.copyOf(positions, count * 2);
             listeners = Arrays.copyOf(listeners, count * 2);
             forced = Arrays.copyOf(forced, count * 2);
         }
         positions[count] = position;
-        listeners[count] = done;
+        listeners[count] = listener;
         forced[count] = level == SyncLevel.DISK;
         force |= forced[count];
         count++;
@@ -71,17 +68,17 @@ final class WriteBatch {
         return count;
     }
 
-    /** Whether a record in it wants to be forced. */
+    /** Returns whether any record needs a force. */
     boolean force() {
         return force;
     }
 
-    /** What is to be written, its mark included. */
+    /** Returns the bytes to write, including the mark. */
     ByteBuffer content() {
         return buffer.duplicate().limit(end).position(0);
     }
 
-    /** Whether it holds the record of an offset of its segment. */
+    /** Returns whether this batch holds the record at a segment offset. */
     boolean holds(Segment of, int at) {
         return of == segment && at > offset && at < offset + end;
     }

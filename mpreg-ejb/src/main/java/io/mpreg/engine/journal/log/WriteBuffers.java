@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
 /**
- * Write buffers that are used again.
+ * A pool of write buffers.
  *
  * <p><b>Threads.</b> Guarded by the journal's lock.
  */
@@ -19,11 +19,10 @@ final class WriteBuffers {
         this.maxFree = kept;
     }
 
-    /** A buffer with room for at least that many bytes. */
+    /** Returns a buffer of at least this size. */
     ByteBuffer take(int atLeast) {
         if (atLeast > bytes) {
-            // A buffer of the heap: who appends large records rarely shall not keep memory for
-            // them.
+            // Use an unpooled heap buffer, so that a rare large record does not tie up memory.
             return ByteBuffer.allocate(atLeast);
         }
         ByteBuffer buffer = free.pollFirst();

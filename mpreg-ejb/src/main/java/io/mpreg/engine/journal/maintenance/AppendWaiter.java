@@ -5,8 +5,8 @@ import io.mpreg.engine.journal.log.JournalWriter;
 import io.mpreg.engine.journal.spi.AppendListener;
 
 /**
- * Waits for what became of an append, by writing itself unless another is at it. Who queues for the
- * pen of a busy journal may get it long after the record is safe.
+ * Waits for the outcome of an append, and does the writing if no other thread does. It never queues
+ * for the write lock, which a busy journal may grant long after the record is durable.
  */
 final class AppendWaiter implements AppendListener {
 
@@ -28,11 +28,7 @@ final class AppendWaiter implements AppendListener {
         notifyAll();
     }
 
-    /**
-     * Returns when it is settled; an interrupt does not end the wait.
-     *
-     * @return whether the record is on stable storage
-     */
+    /** Waits uninterruptibly and returns whether the record is on stable storage. */
     boolean await(JournalWriter writer) {
         boolean interrupted = false;
         while (!isSettled()) {
@@ -46,7 +42,9 @@ final class AppendWaiter implements AppendListener {
         return isDurable();
     }
 
-    /* Whoever has the pen may have taken the record, or not: then it is to be looked at again. */
+    /*
+     * Waits only briefly, because the writing thread may not have taken this record.
+     */
     private synchronized boolean pause() {
         try {
             if (!durable && !failed) {

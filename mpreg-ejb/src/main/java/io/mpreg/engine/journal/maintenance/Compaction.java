@@ -17,11 +17,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the live records of the oldest segment to the head. Until the segment is taken out a record
- * is there twice; the moved one names where it came from, and whoever reads it takes that one for
- * dead.
+ * Moves the live records of the oldest segment to the head. A record exists twice until that
+ * segment is dropped. The copy names its origin, and recovery treats the origin as dead.
  *
- * <p><b>Threads.</b> For one thread at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class Compaction {
 
@@ -46,7 +45,10 @@ final class Compaction {
         return moved;
     }
 
-    /** Whether anything was released since all segments were last gone through. */
+    /**
+     * Returns whether a pass over all segments is unfinished, or records were released since it
+     * began.
+     */
     boolean worthwhile(int segments, long released) {
         if (budget <= 0 && released != releases) {
             budget = segments;
@@ -70,12 +72,12 @@ final class Compaction {
         int offset = nextLive(segment, 0);
         while (complete && offset >= 0) {
             if (!reader.seek(offset)) {
-                throw DamageException.in(disk, segment.name(), offset, "the record is not sound");
+                throw DamageException.in(disk, segment.name(), offset, "the record is invalid");
             }
-            AppendWaiter settled = new AppendWaiter();
-            complete = move(reader.entry(), settled);
+            AppendWaiter waiter = new AppendWaiter();
+            complete = move(reader.entry(), waiter);
             boolean moving = complete && count > 0 && from[count - 1] == reader.position();
-            last = moving ? settled : last;
+            last = moving ? waiter : last;
             offset = nextLive(segment, offset + RecordFormat.ALIGN);
         }
         buffer = reader.reuse();
@@ -94,10 +96,10 @@ final class Compaction {
     }
 
     /** Moves a record; false if there is no room for it. */
-    private boolean move(JournalRecord entry, AppendWaiter settled) {
+    private boolean move(JournalRecord entry, AppendWaiter waiter) {
         while (true) {
             try {
-                long position = log.move(entry, settled);
+                long position = log.move(entry, waiter);
                 if (position >= 0) {
                     note(entry.position(), position);
                 }

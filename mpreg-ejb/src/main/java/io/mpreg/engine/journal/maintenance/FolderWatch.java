@@ -9,16 +9,16 @@ import io.mpreg.engine.time.Clock;
 import java.util.List;
 
 /**
- * A look, every second, at whether the segments are still in their folder: whoever deletes it while
- * the journal is open takes nothing from the open files, and everything from the next start.
+ * Checks every second that the segments are still in their folder. Open files keep working after a
+ * deletion, but their records are lost at the next start.
  *
- * <p><b>Threads.</b> For one thread at a time, which is the one that renames segments.
+ * <p><b>Threads.</b> Used only by the thread that renames segments.
  */
 final class FolderWatch {
 
     private static final long EVERY_NANOS = 1_000_000_000;
 
-    /** How many segments are looked at in one go; of a longer chain, others the next time. */
+    /** Segments per check; the next check continues with the rest. */
     private static final int MAX_SEGMENTS = 256;
 
     private final Disk disk;
@@ -34,7 +34,7 @@ final class FolderWatch {
         this.lastCheck = clock.nanos();
     }
 
-    /** Looks, unless it has lately. */
+    /** Checks the segments if a check is due. */
     void check() throws MissingFileException {
         long now = clock.nanos();
         if (now - lastCheck < EVERY_NANOS) {
@@ -49,7 +49,7 @@ final class FolderWatch {
         }
     }
 
-    /** Looks at the file that is written, before another gets a place behind it. */
+    /** Checks the head, before another segment is added behind it. */
     void checkHead() throws MissingFileException {
         log.with(SegmentChain::head).checkPresent(disk);
     }

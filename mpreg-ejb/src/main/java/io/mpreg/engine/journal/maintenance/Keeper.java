@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares segments, takes dead ones out, and moves the live records out of the oldest when too
- * little of the whole lives.
+ * Prepares spare segments, drops dead ones, and compacts the oldest when the share of live bytes is
+ * low.
  *
- * <p>Segments leave only from the oldest on. A release is always in the same segment as what it
- * released or in a later one, so what it released is gone before it goes.
+ * <p>Segments are dropped oldest first. A release lies in its target's segment or a later one, so
+ * it never disappears before its target.
  *
- * <p><b>Threads.</b> For one thread at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class Keeper {
 
@@ -43,12 +43,12 @@ public final class Keeper {
     private static final int MIN_SEGMENTS = 3;
 
     /**
-     * A segment of which no more lives than this part of it costs little to empty, and it keeps all
-     * after it from leaving.
+     * A segment whose live share is at most one in this number is cheap to empty, and it keeps all
+     * later segments from being dropped.
      */
     private static final int LIGHT_PART = 8;
 
-    /** How often a prepared segment is given up: some file systems free its space only later. */
+    /** The interval between deletions of spares; some file systems free the space with a delay. */
     private static final long GIVE_UP_NANOS = 5_000_000_000L;
 
     private final Disk disk;
@@ -89,7 +89,7 @@ public final class Keeper {
         return compaction.moved();
     }
 
-    /** Whether there is something to do; cheap. */
+    /** Returns whether there is work; the check is cheap. */
     public boolean hasWork() {
         return !log.failed()
                 && log.with(
@@ -99,11 +99,7 @@ public final class Keeper {
                                         || compacts(chain));
     }
 
-    /**
-     * Does what there is to do.
-     *
-     * @return whether anything could be done
-     */
+    /** Does all pending maintenance and returns whether it made progress. */
     public boolean pass() {
         boolean any = false;
         try {
@@ -120,13 +116,13 @@ public final class Keeper {
             }
         } catch (IOException e) {
             MpregStorageException failure =
-                    log.fail(JournalErrors.failed(disk, "keeping segments", e));
+                    log.fail(JournalErrors.failed(disk, "maintaining segments", e));
             LOG.log(Logger.Level.ERROR, failure.toString(), e);
         } catch (DamageException e) {
             MpregStorageException failure = log.fail(JournalErrors.corrupt(e));
             LOG.log(Logger.Level.ERROR, failure.toString(), e);
         } catch (RuntimeException e) {
-            // A listener that did not take in a move would ask for what is no longer there.
+            // A listener that missed a move would ask for a position that no longer exists.
             MpregStorageException failure =
                     log.fail(JournalErrors.failed(disk, "moving records", new IOException(e)));
             LOG.log(Logger.Level.ERROR, failure.toString(), e);
@@ -142,10 +138,10 @@ public final class Keeper {
     }
 
     /**
-     * Gives a prepared segment back to a file system that has no space even for what is written
-     * over. So the reserve serves releases there, too.
+     * Deletes a spare when the file system lacks space even for overwriting, so that the reserve
+     * serves releases there too.
      *
-     * <p>Called by whoever writes, who may be another thread than the keeper's.
+     * <p>Called by the writing thread, which need not be the keeper's.
      */
     public void giveUpSpare() {
         files.copiesOnWrite();
@@ -161,7 +157,7 @@ public final class Keeper {
                     files.delete(last);
                 }
             } catch (IOException e) {
-                // What waits for the space goes on waiting.
+                // The pending batches keep waiting for space.
                 LOG.log(Logger.Level.WARNING, "cannot delete a prepared segment", e);
             }
         }
@@ -206,7 +202,7 @@ public final class Keeper {
         return true;
     }
 
-    /** Takes out the dead segments at the old end; false if there was none. */
+    /** Drops the dead segments at the old end; returns false if none could go. */
     private boolean drop() throws IOException {
         if (!files.finishDeletion()) {
             return false;
@@ -279,22 +275,22 @@ public final class Keeper {
     /** Writes which segment is the oldest from now on; false if that is not possible now. */
     private boolean trim(long oldest) {
         return written(
-                settled ->
+                waiter ->
                         log.add(
                                 new NewRecord.Trim(oldest),
                                 ReserveUse.RELEASE,
                                 SyncLevel.DISK,
-                                settled,
+                                waiter,
                                 false));
     }
 
     /** Waits until a record is on stable storage; false if that is not possible now. */
     private boolean written(Consumer<AppendListener> adding) {
-        AppendWaiter settled = new AppendWaiter();
+        AppendWaiter waiter = new AppendWaiter();
         while (true) {
             try {
-                adding.accept(settled);
-                return settled.await(writer);
+                adding.accept(waiter);
+                return waiter.await(writer);
             } catch (MpregLimitException e) {
                 if (!writer.round(true)) {
                     return false;
@@ -306,13 +302,13 @@ public final class Keeper {
     }
 
     /**
-     * Begins a new segment behind the only one that there is, if most of that is dead: without
-     * space for a fourth file nothing else could be freed.
+     * Starts a new head if the only segment is mostly dead. Without space for a fourth file,
+     * nothing else could be freed.
      */
     private boolean leaveHead() {
         return !log.isBlocked()
                 && log.leaveHead()
-                && written(settled -> log.release(new long[0], SyncLevel.DISK, settled, false));
+                && written(waiter -> log.release(new long[0], SyncLevel.DISK, waiter, false));
     }
 
     private boolean compact() throws IOException, DamageException {

@@ -14,17 +14,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A look at all segments, which changes nothing: where the log ends, which records live, and
- * whether everything is as it was written.
+ * A read-only scan of all segments that finds the end of the log, the live records and any damage.
  *
- * <p>The end of the log is where no record follows. What is found behind it decides what it is. A
- * crash leaves there what was written and not forced, in any order and in part. A mark that was
- * written after a force says up to where records were on stable storage then; if that is beyond the
- * end, then something was lost that was safe, and this is damage. The same if a later segment was
- * begun, because a segment is forced before the next is begun. A segment that was prepared later
- * says what was on stable storage, too.
+ * <p>The log ends where no valid record follows. A crash can leave any part of the unforced writes
+ * behind that end: a torn tail. Each mark states the highest forced sequence. If that lies beyond
+ * the end, durable records were lost, which is damage. Records in a later segment prove the same,
+ * because a segment is forced before the next is started. Headers of later spares state the forced
+ * sequence too.
  *
- * <p><b>Threads.</b> For one thread.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class JournalScan {
 
@@ -51,9 +49,9 @@ public final class JournalScan {
     }
 
     /**
-     * Looks at a folder.
+     * Scans a folder.
      *
-     * @param opened gets every segment as soon as it is open, so that it can be closed
+     * @param opened receives each opened segment, for the caller to close
      * @return null if there are no segments
      */
     public static @Nullable JournalScan of(Disk disk, List<Segment> opened)
@@ -74,27 +72,27 @@ public final class JournalScan {
                 }
             }
         }
-        JournalScan survey = new JournalScan(disk, opened);
-        survey.checkHeaders();
-        survey.readRecords();
-        survey.checkEnd();
-        survey.checkOldest();
-        return survey;
+        JournalScan scan = new JournalScan(disk, opened);
+        scan.checkHeaders();
+        scan.readRecords();
+        scan.checkEnd();
+        scan.checkOldest();
+        return scan;
     }
 
-    /** All segments of the chain, without those that a trim took out. */
+    /** Returns the used segments, without trimmed ones. */
     List<Segment> chain() {
         return segments.stream()
                 .filter(s -> s.number() >= oldest && s.number() <= head().number())
                 .toList();
     }
 
-    /** Segments that were taken out, but are still there. */
+    /** Returns the trimmed segments whose files still exist. */
     List<Segment> leftovers() {
         return segments.stream().filter(segment -> segment.number() < oldest).toList();
     }
 
-    /** Segments without records. */
+    /** Returns the segments without records. */
     List<Segment> spares() {
         return segments.subList(last + 1, segments.size());
     }
@@ -103,12 +101,12 @@ public final class JournalScan {
         return segments.get(last);
     }
 
-    /** Where the log ends in the head. */
+    /** Returns the offset in the head at which the log ends. */
     public int end() {
         return end;
     }
 
-    /** Where the last record in the head ends, but for marks, which may be written over. */
+    /** Returns the end of the last record in the head, ignoring marks, which may be overwritten. */
     int recordsEnd() {
         return recordsEnd;
     }
@@ -117,20 +115,17 @@ public final class JournalScan {
         return expected;
     }
 
-    /** Bytes behind the end that were written and never confirmed; 0 if there is nothing. */
+    /** Returns the number of unconfirmed bytes behind the end. */
     public long tornBytes() {
         return tornBytes;
     }
 
-    /** Segments that have sound records behind the end. */
+    /** Returns the segments with valid records behind the end. */
     List<Segment> remnants() {
         return remnants;
     }
 
-    /**
-     * Where in the head that begins of which nobody knows whether it is on stable storage: it was
-     * read, but may be in the cache of the operating system only.
-     */
+    /** Returns the offset in the head from which records may exist only in the page cache. */
     int firstUnforcedOffset() throws IOException {
         if (expected - 1 <= safeBefore) {
             return recordsEnd;
@@ -144,7 +139,7 @@ public final class JournalScan {
         return from;
     }
 
-    /** The latest time at which something was written, in milliseconds since 1970. */
+    /** Returns the time of the last write in epoch milliseconds. */
     long latest() {
         return latest;
     }
@@ -228,7 +223,7 @@ public final class JournalScan {
                 latest = Math.max(latest, reader.time());
             }
             default -> {
-                // Gaps are about the log, not about records.
+                // Gaps do not affect which records are live.
             }
         }
     }
@@ -240,7 +235,7 @@ public final class JournalScan {
                 && segments.get((int) index).markDead(RecordFormat.offset(position));
     }
 
-    /** Decides what stands behind the end. */
+    /** Classifies the data behind the end as a torn tail or as damage. */
     private void checkEnd() throws IOException, DamageException {
         long safe = 0;
         for (Segment segment : segments) {
@@ -268,7 +263,7 @@ public final class JournalScan {
             }
         }
         if (loose && remnants.isEmpty()) {
-            // The log ends with a gap, so what is missing is known to be.
+            // The log ends with a gap, so the loss is already known.
             expected = Math.max(expected, safe + 1);
         }
         if (safe >= expected) {

@@ -11,10 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk on which one can try out what a change would do: reads come from another disk, writes stay
- * in memory.
+ * A disk for dry runs: reads come from another disk, and writes stay in memory.
  *
- * <p><b>Threads.</b> For one thread.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class OverlayDisk implements Disk {
 
@@ -86,7 +85,7 @@ public final class OverlayDisk implements Disk {
 
     private record Patch(long offset, byte[] bytes) {}
 
-    /** A file: where it comes from, and what was written since. */
+    /** A file's source and the writes on top of it. */
     private static final class Page {
         private final @Nullable String source;
         private final List<Patch> patches = new ArrayList<>();

@@ -27,17 +27,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes a chain of what a folder holds: looks at everything, clears what a crash left behind the
- * end, and presents what lives.
+ * Builds the segment chain of a folder: scans it, clears a torn tail, and replays the live records.
  *
- * <p><b>Threads.</b> For one thread.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class Recovery {
 
     private static final Logger LOG = System.getLogger(Recovery.class.getName());
     private static final int ZEROS = 1 << 16;
 
-    /** Clocks that are kept right by small steps are not worth a word. */
+    /** Smaller clock corrections are not logged. */
     private static final long CLOCK_WARNING_MILLIS = 1_000;
 
     private final Disk disk;
@@ -51,13 +50,13 @@ public final class Recovery {
         this.clock = clock;
     }
 
-    /** What was recovered; presents the live records. */
+    /** Recovers the journal and replays its live records. */
     public Recovered run(ReplayListener replay, long begin) {
         boolean complete = false;
         try {
             files.clear();
-            JournalScan survey = JournalScan.of(disk, opened);
-            Recovered recovered = survey == null ? fresh() : recovered(survey, replay, begin);
+            JournalScan scan = JournalScan.of(disk, opened);
+            Recovered recovered = scan == null ? fresh() : recovered(scan, replay, begin);
             complete = true;
             return recovered;
         } catch (DamageException e) {
@@ -90,46 +89,44 @@ public final class Recovery {
                 new RecoveryReport(0, 0, 0, 0, 0, "", Duration.ZERO));
     }
 
-    private Recovered recovered(JournalScan survey, ReplayListener replay, long begin)
+    private Recovered recovered(JournalScan scan, ReplayListener replay, long begin)
             throws IOException {
-        checkClock(survey.latest());
-        List<Segment> spares = new ArrayList<>(fitting(survey.spares()));
-        String tornAt = clearTorn(survey, spares);
-        withSpace(spares, () -> secureTail(survey));
-        // The last segments may have got their names just before the process was killed.
+        checkClock(scan.latest());
+        List<Segment> spares = new ArrayList<>(fitting(scan.spares()));
+        String tornAt = clearTorn(scan, spares);
+        withSpace(spares, () -> secureTail(scan));
+        // The last segments may have been renamed just before the process was killed.
         disk.forceNames();
-        for (Segment leftover : survey.leftovers()) {
+        for (Segment leftover : scan.leftovers()) {
             leftover.close();
             disk.delete(leftover.name());
             disk.forceNames();
         }
-        files.journal(survey.head().header.journal());
-        survey.head().written(survey.recordsEnd());
-        SegmentChain chain = new SegmentChain(survey.chain(), spares);
-        long records = replayLive(survey.chain(), replay);
+        files.journal(scan.head().header.journal());
+        scan.head().written(scan.recordsEnd());
+        SegmentChain chain = new SegmentChain(scan.chain(), spares);
+        long records = replayLive(scan.chain(), replay);
         RecoveryReport report =
                 new RecoveryReport(
                         chain.segments(),
                         records,
-                        survey.bytes(),
-                        survey.released(),
-                        survey.tornBytes(),
+                        scan.bytes(),
+                        scan.released(),
+                        scan.tornBytes(),
                         tornAt,
                         Duration.ofNanos(clock.nanos() - begin));
-        return new Recovered(
-                chain, survey.recordsEnd(), survey.nextSequence(), survey.latest(), report);
+        return new Recovered(chain, scan.recordsEnd(), scan.nextSequence(), scan.latest(), report);
     }
 
-    /* To force alone would do nothing for pages that a failed force has left in the cache. */
-    private static void secureTail(JournalScan survey) throws IOException {
-        TailRewrite.copyOver(survey.head(), survey.firstUnforcedOffset(), survey.recordsEnd());
-        survey.head().file.force();
-    }
-
-    /**
-     * Writes over what is there, on a disk that may be full and need space even for that: then with
-     * that of the prepared segments.
+    /*
+     * Rewrites and forces the tail. A force alone skips pages that a failed force left in the cache.
      */
+    private static void secureTail(JournalScan scan) throws IOException {
+        TailRewrite.copyOver(scan.head(), scan.firstUnforcedOffset(), scan.recordsEnd());
+        scan.head().file.force();
+    }
+
+    /** Runs an overwrite, deleting spares if a full disk needs space even for that. */
     private void withSpace(List<Segment> spares, WriteAction action) throws IOException {
         while (true) {
             try {
@@ -151,46 +148,46 @@ public final class Recovery {
             LOG.log(
                     Logger.Level.WARNING,
                     "the clock was set back: the journal in {0} was last written at {1}, {2} after"
-                            + " the present time. New message ids follow the old ones all the same;"
-                            + " messages with a delay or an end wait for what was left of it then",
+                            + " the present time. New message ids still follow the old ones;"
+                            + " delays and lifetimes continue with the time that was left then",
                     disk.name(),
                     Instant.ofEpochMilli(latest),
                     Duration.ofSeconds(ahead / 1000).toString().substring(2).toLowerCase(ROOT));
         }
     }
 
-    /** The prepared segments, or none if they were made for another size of segments. */
+    /** Returns the spares, or deletes them all if the segment size has changed. */
     private List<Segment> fitting(List<Segment> spares) throws IOException {
         if (spares.stream().allMatch(files::fits)) {
             return spares;
         }
-        // From the last on, so that no number is missing in between at any time.
+        // Delete from the end, so that the numbers stay consecutive.
         for (int i = spares.size() - 1; i >= 0; i--) {
             files.delete(spares.get(i));
         }
         return List.of();
     }
 
-    private String clearTorn(JournalScan survey, List<Segment> spares) throws IOException {
-        if (survey.tornBytes() == 0) {
+    private String clearTorn(JournalScan scan, List<Segment> spares) throws IOException {
+        if (scan.tornBytes() == 0) {
             return "";
         }
-        Segment head = survey.head();
-        String tornAt = head.name() + " at " + survey.end();
+        Segment head = scan.head();
+        String tornAt = head.name() + " at " + scan.end();
         LOG.log(
                 Logger.Level.WARNING,
                 "MPREG-3002: the journal in {0} was not stopped cleanly: {1} bytes behind the last"
                         + " good record, in {2}, were never confirmed and are dropped",
                 disk.name(),
-                Long.toString(survey.tornBytes()),
+                Long.toString(scan.tornBytes()),
                 tornAt);
-        // Sound records that are dropped must not be found again when the log has grown over them.
-        for (Segment segment : survey.remnants()) {
-            int from = segment == head ? survey.end() : SegmentHeader.BYTES;
+        // Valid but dropped records must not reappear when the log grows up to them.
+        for (Segment segment : scan.remnants()) {
+            int from = segment == head ? scan.end() : SegmentHeader.BYTES;
             withSpace(
                     spares,
                     () -> {
-                        // A prepared one may have been deleted for its space.
+                        // A spare may have been deleted to free space.
                         if (segment == head || spares.contains(segment)) {
                             clear(segment, from);
                         }
@@ -236,18 +233,16 @@ public final class Recovery {
         }
     }
 
-    /** Something that writes. */
     @FunctionalInterface
     private interface WriteAction {
         void run() throws IOException;
     }
 
     /**
-     * A journal that can go on.
+     * The state from which a journal continues.
      *
-     * @param end where the next record goes in the head
-     * @param latest the latest time at which something was written, in milliseconds since 1970; 0
-     *     for a new one
+     * @param end the next record's offset in the head
+     * @param latest the time of the last write in epoch milliseconds; 0 for a new journal
      */
     public record Recovered(
             SegmentChain chain, int end, long nextSequence, long latest, RecoveryReport report) {}

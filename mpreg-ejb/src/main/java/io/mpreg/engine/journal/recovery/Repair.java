@@ -16,10 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a damaged journal readable by writing over the damage what says how far to skip. What was
- * there is kept in a file beside it. All sound records stay.
+ * Makes a damaged journal readable by overwriting the damage with gap records. All valid records
+ * stay, and each original file is kept as a backup.
  *
- * <p><b>Threads.</b> For one thread, which has the lock.
+ * <p><b>Threads.</b> Not thread-safe. The caller holds the folder lock.
  */
 public final class Repair {
 
@@ -31,7 +31,9 @@ public final class Repair {
     private final List<String> steps = new ArrayList<>();
 
     /**
-     * @param keepOld whether to copy a file before it is changed
+     * Prepares a repair.
+     *
+     * @param keepOld whether to back up a file before changing it
      */
     public Repair(Disk disk, boolean keepOld) {
         this.disk = disk;
@@ -39,10 +41,9 @@ public final class Repair {
     }
 
     /**
-     * Repairs everything.
+     * Repairs all damage and returns a description of each step.
      *
-     * @return what was done, in words
-     * @throws DamageException if that is not possible
+     * @throws DamageException if the damage cannot be repaired
      */
     public List<String> run() throws IOException, DamageException {
         while (true) {
@@ -93,7 +94,7 @@ public final class Repair {
         }
     }
 
-    /** Gives a file that ends too early its size. */
+    /** Restores the size of a truncated file. */
     private void extend(DamageException damage) throws IOException, DamageException {
         backUp(damage.file());
         try (DiskFile file = disk.open(damage.file())) {
@@ -115,7 +116,7 @@ public final class Repair {
         }
     }
 
-    /** Puts a segment without records in the place of one that is lost. */
+    /** Replaces a lost segment with an empty one. */
     private void replace(String name) throws IOException, DamageException {
         long number = SegmentHeader.number(name);
         SegmentHeader like = neighbour(number);
@@ -156,13 +157,13 @@ public final class Repair {
                                         < Math.abs(best.number() - number);
                 best = nearer ? header : best;
             } catch (DamageException e) {
-                // This one cannot say; another will.
+                // This header is damaged too; try the next.
             }
         }
         return best;
     }
 
-    /** Writes over a record that is not sound how far the next one is. */
+    /** Overwrites a damaged record with a gap that reaches to the next valid one. */
     private void skip(DamageException damage, Segment segment) throws IOException, DamageException {
         int from = (int) damage.offset();
         if (from > segment.capacity - RecordFormat.HEAD) {
@@ -170,7 +171,7 @@ public final class Repair {
         }
         SegmentReader reader = new SegmentReader(segment, SegmentReader.buffer(segment.capacity));
         while (reader.end() < from && reader.next()) {
-            // Up to the damage.
+            // Advance to the damage.
         }
         long expected = reader.expected();
         int to = from + RecordFormat.ALIGN;
@@ -192,7 +193,7 @@ public final class Repair {
                         + (to >= segment.capacity ? ", to the end of the segment." : "."));
     }
 
-    private static void putGap(DiskFile file, long life, int from, int bytes, long expected)
+    private static void putGap(DiskFile file, long salt, int from, int bytes, long expected)
             throws IOException {
         ByteBuffer gap = ByteBuffer.allocate(RecordFormat.HEAD);
         RecordFormat.head(
@@ -205,7 +206,7 @@ public final class Repair {
                 0,
                 bytes,
                 expected);
-        RecordFormat.seal(gap, 0, RecordFormat.HEAD, life, from);
+        RecordFormat.seal(gap, 0, RecordFormat.HEAD, salt, from);
         file.write(gap, from);
     }
 

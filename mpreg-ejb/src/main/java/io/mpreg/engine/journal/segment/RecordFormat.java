@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * How records lie in a segment. A record begins at a multiple of {@link #ALIGN}:
+ * The layout of records in a segment. Each starts at a multiple of {@link #ALIGN}:
  *
  * <pre>
  *  0 int    length, with these 32 bytes, without padding
- *  4 int    CRC32C of bytes 8 to length, mixed with length, offset and the segment's life
+ *  4 int    CRC32C of bytes 8 to length, mixed with length, offset and the segment's salt
  *  8 long   sequence; of a mark, that of the next record
  * 16 byte   kind
  * 17 byte   flags
@@ -43,7 +43,7 @@ public final class RecordFormat {
         return segment << 32 | offset;
     }
 
-    /** The number of the segment of a position. */
+    /** Returns the segment number of a position. */
     public static long segment(long position) {
         return position >>> 32;
     }
@@ -52,7 +52,7 @@ public final class RecordFormat {
         return (int) position;
     }
 
-    /** Writes the first 32 bytes, but for the checksum, which {@link #seal} adds. */
+    /** Writes the first 32 bytes, except for the checksum, which {@link #seal} adds. */
     public static void head(
             ByteBuffer buffer,
             int at,
@@ -73,39 +73,39 @@ public final class RecordFormat {
     }
 
     /**
-     * Writes the mark at the beginning of a buffer, but for the checksum.
+     * Writes a mark without its checksum at the start of a buffer.
      *
-     * @param sequence that of the next record
-     * @param safe the sequence up to which everything is on stable storage
-     * @param millis the time, in milliseconds since 1970
+     * @param sequence the next record's sequence
+     * @param safe the highest sequence on stable storage
+     * @param millis the time in epoch milliseconds
      */
     public static void mark(ByteBuffer buffer, long sequence, long safe, long millis) {
         head(buffer, 0, HEAD, sequence, MARK, (byte) 0, (int) (millis >>> 32), (int) millis, safe);
     }
 
     /** Adds the checksum and clears the padding. */
-    public static void seal(ByteBuffer buffer, int at, int length, long life, int offset) {
+    public static void seal(ByteBuffer buffer, int at, int length, long salt, int offset) {
         for (int i = at + length, end = at + align(length); i < end; i++) {
             buffer.put(i, (byte) 0);
         }
-        buffer.putInt(at + 4, checksum(buffer, at, length, life, offset));
+        buffer.putInt(at + 4, checksum(buffer, at, length, salt, offset));
     }
 
-    /** Whether the checksum fits; the caller has checked that the length does. */
-    public static boolean isValid(ByteBuffer buffer, int at, int length, long life, int offset) {
-        return buffer.getInt(at + 4) == checksum(buffer, at, length, life, offset);
+    /** Returns whether the checksum matches. The caller has checked the length. */
+    public static boolean isValid(ByteBuffer buffer, int at, int length, long salt, int offset) {
+        return buffer.getInt(at + 4) == checksum(buffer, at, length, salt, offset);
     }
 
-    /** Whether a length can be that of a record which begins here. */
+    /** Returns whether a length is possible for a record at an offset. */
     public static boolean fits(int length, int offset, int capacity) {
         return length >= HEAD && length <= capacity - offset;
     }
 
-    private static int checksum(ByteBuffer buffer, int at, int length, long life, int offset) {
+    private static int checksum(ByteBuffer buffer, int at, int length, long salt, int offset) {
         CRC32C crc = new CRC32C();
         crc.update(buffer.duplicate().limit(at + length).position(at + 8));
-        // A record is sound in its own place only: not in another, nor in the segment's next life.
-        long place = life ^ ((long) offset << 32 | length) * 0x9E3779B97F4A7C15L;
+        // A record is valid only at its own offset, and only until the segment is recycled.
+        long place = salt ^ ((long) offset << 32 | length) * 0x9E3779B97F4A7C15L;
         place = (place ^ place >>> 32) * 0xD6E8FEB86659FD93L;
         return (int) crc.getValue() ^ (int) (place >>> 32);
     }

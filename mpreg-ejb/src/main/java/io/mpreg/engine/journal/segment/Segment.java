@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One file of the chain and which of its records live.
+ * One file of the chain, with a bitmap of its live records.
  *
- * <p><b>Threads.</b> Guarded by the journal's lock, but for {@link #written} and the pins.
+ * <p><b>Threads.</b> Guarded by the journal's lock, except for {@link #written} and the pins.
  */
 public final class Segment {
 
@@ -20,7 +20,6 @@ public final class Segment {
     public final DiskFile file;
     public final int capacity;
 
-    /** Up to where readers find records in the file; set by who writes. */
     private volatile int written = SegmentHeader.BYTES;
 
     private final AtomicInteger pins = new AtomicInteger();
@@ -55,7 +54,7 @@ public final class Segment {
         return header.number();
     }
 
-    /** How many bytes of records it takes. */
+    /** Returns the capacity for records, in bytes. */
     public long room() {
         return capacity - SegmentHeader.BYTES;
     }
@@ -64,7 +63,6 @@ public final class Segment {
         return SegmentHeader.name(header.number());
     }
 
-    /** Notes a live record. */
     public void markLive(int offset, int length) {
         int slot = offset / RecordFormat.ALIGN;
         int word = slot >> 6;
@@ -78,11 +76,7 @@ public final class Segment {
         recordBytes += RecordFormat.align(length);
     }
 
-    /**
-     * Notes that a record is dead.
-     *
-     * @return false if no live record begins there
-     */
+    /** Marks a record as dead; returns false if no live record starts at the offset. */
     public boolean markDead(int offset) {
         if (!isLive(offset)) {
             return false;
@@ -93,7 +87,7 @@ public final class Segment {
         return true;
     }
 
-    /** Whether a live record begins there. */
+    /** Returns whether a live record starts at an offset. */
     public boolean isLive(int offset) {
         int slot = offset / RecordFormat.ALIGN;
         return offset >= 0
@@ -102,7 +96,7 @@ public final class Segment {
                 && (live[slot >> 6] & 1L << slot) != 0;
     }
 
-    /** Where the first live record at or after an offset begins; negative if there is none. */
+    /** Returns the first live offset at or after an offset; negative if there is none. */
     public int nextLive(int offset) {
         int slot = offset / RecordFormat.ALIGN;
         int word = slot >> 6;
@@ -120,22 +114,22 @@ public final class Segment {
         return liveRecords;
     }
 
-    /** Records of the appenders, dead or alive. */
+    /** Returns the number of data records, live or dead. */
     public int records() {
         return records;
     }
 
-    /** About how many bytes the live records have: their number times the mean size. */
+    /** Estimates the live bytes from the mean record size. */
     public long liveBytes() {
         return records == 0 ? 0 : recordBytes * liveRecords / records;
     }
 
-    /** About how many bytes the dead records have. */
+    /** Estimates the dead bytes. */
     long deadBytes() {
         return recordBytes - liveBytes();
     }
 
-    /** Keeps the file as it is until {@link #unpin}; false if it is no part of the chain now. */
+    /** Prevents recycling until {@link #unpin}; returns false if the segment is retired. */
     public boolean pin() {
         if (pins.incrementAndGet() > 0) {
             return true;
@@ -148,12 +142,12 @@ public final class Segment {
         pins.decrementAndGet();
     }
 
-    /** Lets nobody read any more; false while somebody does. */
+    /** Shuts readers out; returns false while the segment is pinned. */
     public boolean retire() {
         return pins.compareAndSet(0, GONE);
     }
 
-    /** Lets readers in again. */
+    /** Undoes {@link #retire}. */
     public void restore() {
         pins.addAndGet(-GONE);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments from the oldest to the head, and the prepared ones after it. Their numbers are
- * without gaps.
+ * The segments from the oldest to the head, followed by the prepared spares. Their numbers are
+ * consecutive.
  *
  * <p><b>Threads.</b> Guarded by the journal's lock.
  */
@@ -31,7 +31,7 @@ public final class SegmentChain {
         return used.get(0);
     }
 
-    /** The segment of a number if it has records; null if it is gone or was never there. */
+    /** Returns the used segment with a number, or null. */
     public @Nullable Segment get(long number) {
         long index = number - oldest().number();
         return index >= 0 && index < used.size() ? used.get((int) index) : null;
@@ -47,40 +47,39 @@ public final class SegmentChain {
         return segment != null && segment.markDead(RecordFormat.offset(position));
     }
 
-    /** Whether nothing lives in the segment of a position. */
+    /** Returns whether the segment of a position has no live record. */
     public boolean empty(long position) {
         Segment segment = get(RecordFormat.segment(position));
         return segment == null || segment.liveRecords() == 0;
     }
 
-    /** Whether the head is the only segment, half of it is dead, and another one can follow. */
+    /** Returns whether the head is the only segment, is half dead, and a spare can follow it. */
     public boolean isSpent() {
         return segments() == 1
                 && spares() >= JournalSettings.RESERVE
                 && head().deadBytes() >= head().room() / 2;
     }
 
-    /** Makes the next prepared segment the head; always true. */
+    /** Makes the next spare the head; always returns true. */
     public boolean roll() {
         return used.add(spare.removeFirst());
     }
 
-    /** Adds a prepared segment. */
     public void addSpare(Segment segment) {
         spare.addLast(segment);
     }
 
-    /** Takes the last prepared segment back; null if there is none. */
+    /** Removes and returns the last spare; null if there is none. */
     public @Nullable Segment removeSpare() {
         return spare.pollLast();
     }
 
-    /** The number of the next segment to be prepared. */
+    /** Returns the number of the next segment to prepare. */
     public long nextNumber() {
         return (spare.isEmpty() ? head() : spare.getLast()).number() + 1;
     }
 
-    /** Takes the oldest segment out. */
+    /** Removes the oldest segment. */
     public Segment drop() {
         return used.remove(0);
     }
@@ -93,12 +92,12 @@ public final class SegmentChain {
         return spare.size();
     }
 
-    /** Bytes on disk. */
+    /** Returns the size on disk. */
     public long bytes() {
         return all().stream().mapToLong(segment -> segment.capacity).sum();
     }
 
-    /** How much room for records there is in the segments before the head. */
+    /** Returns the record capacity, in bytes, of the segments before the head. */
     public long completeBytes() {
         return used.stream().mapToLong(Segment::room).sum() - head().room();
     }
@@ -111,7 +110,7 @@ public final class SegmentChain {
         return used.stream().mapToLong(Segment::liveRecords).sum();
     }
 
-    /** All segments, the prepared ones too. */
+    /** Returns all segments, including spares. */
     public List<Segment> all() {
         List<Segment> all = new ArrayList<>(used);
         all.addAll(spare);

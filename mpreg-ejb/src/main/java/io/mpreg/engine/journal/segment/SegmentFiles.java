@@ -12,10 +12,10 @@ import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes files into segments. A file has its name in the chain only when its header is on stable
- * storage, so a header that is not sound was damaged later.
+ * Creates, recycles and deletes segment files. A file gets its segment name only after its header
+ * is forced, so an invalid header always means later damage.
  *
- * <p><b>Threads.</b> For one thread at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class SegmentFiles {
 
@@ -37,32 +37,32 @@ public final class SegmentFiles {
         this.clock = clock;
     }
 
-    /** Says which journal it is about. */
+    /** Sets the journal id for new segments. */
     public void journal(long id) {
         journal = id;
     }
 
-    /** Removes what an interrupted preparation left. */
+    /** Deletes the file of an interrupted preparation. */
     public void clear() throws IOException {
         if (disk.list().contains(PREPARING)) {
             disk.delete(PREPARING);
         }
     }
 
-    /** Notes that the file system needs free space also for what is written over. */
+    /** Records that the file system needs free space even for overwriting. */
     public void copiesOnWrite() {
         headroom = (long) JournalSettings.RESERVE * settings.segmentBytes();
     }
 
     /**
-     * Why there can be no further segment; null if nothing is known against it.
+     * Returns the reason why no segment can be added, or null.
      *
-     * @param bytes what all segments take now
+     * @param bytes the current size of all segments
      */
     public @Nullable MpregStorageException shortage(long bytes) throws IOException {
         long after = bytes + settings.segmentBytes();
         if (settings.maxBytes() > 0 && after > settings.maxBytes()) {
-            return JournalErrors.full(disk, "it may have " + settings.maxBytes() + " bytes");
+            return JournalErrors.full(disk, "its limit is " + settings.maxBytes() + " bytes");
         }
         long free = disk.free();
         return free < settings.segmentBytes() + headroom
@@ -74,7 +74,7 @@ public final class SegmentFiles {
     public @Nullable Segment create(long number, long oldest, long safe) throws IOException {
         try {
             if (!finishDeletion()) {
-                shortage = JournalErrors.full(disk, "a deleted segment still has its place");
+                shortage = JournalErrors.full(disk, "a segment cannot be deleted yet");
                 return null;
             }
             clear();
@@ -84,20 +84,21 @@ public final class SegmentFiles {
             shortage =
                     NoSpace.caused(e)
                             ? JournalErrors.full(
-                                    disk, "a segment cannot be made: " + e.getMessage())
+                                    disk, "a segment cannot be created: " + e.getMessage())
                             : JournalErrors.unprepared(disk, e);
             return null;
         }
     }
 
-    /** Why {@link #create} made nothing. */
+    /** Returns the reason why {@link #create} failed. */
     public MpregStorageException lastShortage() {
-        return shortage == null ? JournalErrors.full(disk, "a segment cannot be made") : shortage;
+        return shortage == null
+                ? JournalErrors.full(disk, "a segment cannot be created")
+                : shortage;
     }
 
     /**
-     * Makes a segment that left the chain into a new one; null if there was no space for that, then
-     * it is removed.
+     * Turns a dropped segment into a spare. Without space for that, removes it and returns null.
      */
     public @Nullable Segment recycle(Segment dead, long number, long oldest, long safe)
             throws IOException {
@@ -120,7 +121,7 @@ public final class SegmentFiles {
         }
     }
 
-    /** Whether a segment has the size that new ones have. */
+    /** Returns whether a segment has the configured size. */
     public boolean fits(Segment segment) {
         return segment.capacity == settings.segmentBytes();
     }
@@ -140,10 +141,10 @@ public final class SegmentFiles {
     }
 
     /**
-     * Finishes the last removal if there was no space for it. Before that, no other segment may go:
-     * their numbers must stay without gaps.
+     * Finishes a deletion that lacked space. No other segment may go before that, because numbers
+     * must stay consecutive.
      *
-     * @return false if there still is none
+     * @return false if space is still lacking
      */
     public boolean finishDeletion() throws IOException {
         if (undeleted == null) {

@@ -8,16 +8,16 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * What stands in the first 4 KiB of a segment: magic (8), version (4), CRC32C of all but itself
- * (4), then the fields in their order.
+ * The first 4 KiB of a segment: magic (8 bytes), version (4), CRC32C of the other fields (4), then
+ * these components in order.
  *
- * @param number the segment's place in the chain
- * @param salt chosen at random whenever the file becomes a new segment
- * @param journal chosen at random when the journal was made
- * @param capacity bytes of the file
- * @param created milliseconds since 1970
- * @param oldest the oldest segment of the chain at that time
- * @param safe the sequence up to which all records were on stable storage at that time
+ * @param number the segment's number in the chain
+ * @param salt a random checksum salt, renewed whenever the file becomes a new segment
+ * @param journal the journal's random id
+ * @param capacity the file size
+ * @param created the creation time in epoch milliseconds
+ * @param oldest the oldest segment at that time
+ * @param safe the highest sequence on stable storage at that time
  */
 public record SegmentHeader(
         long number, long salt, long journal, long capacity, long created, long oldest, long safe) {
@@ -28,12 +28,12 @@ public record SegmentHeader(
     private static final int END = 72;
     private static final String SUFFIX = ".journal";
 
-    /** The name of the file of a segment. */
+    /** Returns the file name of a segment. */
     public static String name(long number) {
         return String.format("%016x", number) + SUFFIX;
     }
 
-    /** Whether a file is a segment, by its name. */
+    /** Returns whether a file name is that of a segment. */
     public static boolean isSegment(String name) {
         return name.matches("[0-7][0-9a-f]{15}\\.journal");
     }

@@ -5,10 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Reads the records of a segment one after another, as long as each is sound and follows the one
- * before.
+ * Reads the records of a segment in order, while each is valid and has the expected sequence.
  *
- * <p><b>Threads.</b> For one thread.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 public final class SegmentReader {
 
@@ -23,15 +22,17 @@ public final class SegmentReader {
     private int offset;
     private int at;
 
-    /** Reads from any sequence on. */
+    /** Creates a reader that accepts any first sequence. */
     public SegmentReader(Segment segment, ByteBuffer buffer) {
         this(segment, 0, true, buffer);
     }
 
     /**
-     * @param expected the sequence of the first record
-     * @param loose whether it may be higher, because what came before is lost
-     * @param buffer a buffer of {@link #buffer} to read through, which this reader may replace
+     * Creates a reader.
+     *
+     * @param expected the first record's sequence
+     * @param loose whether that sequence may be higher, because earlier records are lost
+     * @param buffer a read buffer from {@link #buffer}, which this reader may replace
      */
     public SegmentReader(Segment segment, long expected, boolean loose, ByteBuffer buffer) {
         this.segment = segment;
@@ -41,12 +42,12 @@ public final class SegmentReader {
         this.bufferOffset = 0;
     }
 
-    /** A buffer for readers that come one after another. */
+    /** Allocates a buffer that successive readers can share. */
     public static ByteBuffer buffer(int capacity) {
         return ByteBuffer.allocateDirect(Math.min(CHUNK, capacity));
     }
 
-    /** Goes to the next record; false at the end of what is sound. */
+    /** Advances to the next record; returns false after the last valid one. */
     public boolean next() throws IOException {
         if (!isValid(next)) {
             return false;
@@ -63,15 +64,15 @@ public final class SegmentReader {
         return true;
     }
 
-    /** Goes to the record at an offset, whatever its place in the sequence; false if not sound. */
+    /** Moves to the record at an offset, ignoring its sequence; returns false if it is invalid. */
     public boolean seek(int candidate) throws IOException {
         offset = candidate;
         return isValid(candidate);
     }
 
     /**
-     * Whether a record that is sound in itself stands at an offset, whatever its place in the
-     * sequence; then the accessors are about it.
+     * Returns whether a valid record starts at an offset, ignoring its sequence. If so, the
+     * accessors describe that record.
      */
     public boolean isValid(int candidate) throws IOException {
         if (candidate < 0 || candidate > segment.capacity - RecordFormat.HEAD) {
@@ -86,9 +87,9 @@ public final class SegmentReader {
     }
 
     /**
-     * Whether a record that stands at an offset could come after an end; most do not, and what is
-     * no record hardly ever could. It is cheap, where {@link #isValid} reads all that a length
-     * claims.
+     * Returns whether an offset holds a plausible record head with at least the given sequence.
+     * This cheap filter rejects most old data, whereas {@link #isValid} reads the whole claimed
+     * length.
      */
     public boolean mayFollow(int candidate, long end) throws IOException {
         at = load(candidate, RecordFormat.HEAD);
@@ -97,7 +98,9 @@ public final class SegmentReader {
                 && isConsistent();
     }
 
-    /* Whether the fields of a head agree with each other as those of every record do. */
+    /*
+     * Returns whether the fields of the record head agree with each other.
+     */
     private boolean isConsistent() {
         int content = length() - RecordFormat.HEAD;
         boolean plain = buffer.get(at + 17) == 0;
@@ -113,7 +116,7 @@ public final class SegmentReader {
         };
     }
 
-    /** Whether what stands at an offset looks like the beginning of a record with a sequence. */
+    /** Returns whether the bytes at an offset look like a record head with a given sequence. */
     public boolean looksLike(int candidate, long sequence) throws IOException {
         if (candidate > segment.capacity - RecordFormat.HEAD) {
             return false;
@@ -125,22 +128,22 @@ public final class SegmentReader {
                 && RecordFormat.fits(length(), candidate, segment.capacity);
     }
 
-    /** Where the record begins. */
+    /** Returns the current record's offset. */
     public int offset() {
         return offset;
     }
 
-    /** Where the next record should begin. */
+    /** Returns the next record's expected offset. */
     public int end() {
         return next;
     }
 
-    /** The sequence of the next record. */
+    /** Returns the next record's expected sequence. */
     public long expected() {
         return expected;
     }
 
-    /** Whether the next record's sequence may be higher. */
+    /** Returns whether the next sequence may be higher than expected. */
     public boolean loose() {
         return loose;
     }
@@ -169,12 +172,12 @@ public final class SegmentReader {
         return buffer.getInt(at + 20);
     }
 
-    /** How far the next record is. */
+    /** Returns the distance to the next record. */
     int size() {
         return kind() == RecordFormat.GAP ? number() : RecordFormat.align(length());
     }
 
-    /** When a mark was written, in milliseconds since 1970; 0 if it does not say. */
+    /** Returns a mark's time in epoch milliseconds; 0 if it has none. */
     public long time() {
         return (long) type() << 32 | number() & 0xFFFFFFFFL;
     }
@@ -183,7 +186,7 @@ public final class SegmentReader {
         return buffer.getLong(at + 24);
     }
 
-    /** Where a moved record came from, or one of the positions of a release. */
+    /** Returns the origin of a moved record, or one position of a release. */
     public long target(int index) {
         return buffer.getLong(at + RecordFormat.HEAD + 8 * index);
     }
@@ -192,17 +195,17 @@ public final class SegmentReader {
         return RecordFormat.position(segment.number(), offset);
     }
 
-    /** The appender's record, in borrowed buffers. */
+    /** Returns the current data record in borrowed buffers. */
     public JournalRecord entry() {
         return entry(buffer, at, position());
     }
 
-    /** The buffer now in use, for the next reader. */
+    /** Returns the current buffer, for the next reader. */
     public ByteBuffer reuse() {
         return buffer;
     }
 
-    /** The appender's record that stands in a buffer. */
+    /** Decodes a data record from a buffer. */
     public static JournalRecord entry(ByteBuffer from, int at, long position) {
         boolean moved = (from.get(at + 17) & RecordFormat.MOVED) != 0;
         int header = at + RecordFormat.HEAD + (moved ? 8 : 0);
@@ -224,7 +227,7 @@ public final class SegmentReader {
         };
     }
 
-    /** Sees to it that some bytes are in the buffer, and says where. */
+    /** Loads a byte range if necessary and returns its index in the buffer. */
     private int load(int from, int bytes) throws IOException {
         if (from >= bufferOffset && from + bytes <= bufferOffset + buffer.limit()) {
             return from - bufferOffset;

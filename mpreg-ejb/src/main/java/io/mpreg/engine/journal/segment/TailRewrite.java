@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The end of the log, which may be in the cache of the operating system only.
+ * Rewrites the end of the log when it may exist only in the page cache.
  *
- * <p>When a force fails, the system drops the changes but keeps the pages, and takes them for
- * clean: they can be read, and a further force does nothing for them. Only a further write brings
- * them to the disk.
+ * <p>After a failed force the operating system keeps the unwritten pages but marks them clean. They
+ * stay readable, and another force skips them. Only another write brings them to disk.
  */
 public final class TailRewrite {
 
@@ -16,12 +15,7 @@ public final class TailRewrite {
 
     private TailRewrite() {}
 
-    /**
-     * Writes a part of a segment once more, if it still holds sound records; the caller forces it.
-     *
-     * @param from where a record begins
-     * @param to where the last one ends
-     */
+    /** Verifies and rewrites a range of whole records. The caller forces the segment. */
     public static void writeAgain(Segment segment, int from, int to) throws IOException {
         SegmentReader reader = new SegmentReader(segment, SegmentReader.buffer(segment.capacity));
         for (int at = from; at < to; ) {
@@ -33,7 +27,7 @@ public final class TailRewrite {
         copyOver(segment, from, to);
     }
 
-    /** The same of a part that was read before. */
+    /** Rewrites a range that is already verified. */
     public static void copyOver(Segment segment, int from, int to) throws IOException {
         ByteBuffer chunk = ByteBuffer.allocateDirect(Math.max(1, Math.min(CHUNK, to - from)));
         for (int at = from; at < to; at += chunk.limit()) {

@@ -3,18 +3,17 @@ package io.mpreg.engine.journal.spi;
 import io.mpreg.api.MpregStorageException;
 
 /**
- * Learns what became of an append; exactly one of its methods is called, once.
+ * Receives the outcome of an append. Exactly one method is called, once.
  *
- * <p><b>Threads.</b> Called in the order of the positions (those of one {@link SyncLevel} among
- * each other) by the thread that wrote: the journal's writer, or a caller of {@link
- * io.mpreg.engine.journal.Journal#drive} or {@link io.mpreg.engine.journal.Journal#close}. Nothing
- * is written meanwhile, so do little: complete a future with an executor, put something into a
- * queue. It may append and release through the {@code try} methods; it must not wait for the
- * journal. What it throws is logged and otherwise ignored.
+ * <p><b>Threads.</b> The writing thread calls listeners in position order within each {@link
+ * SyncLevel}. That thread is the journal's writer, or a caller that drives or closes the journal.
+ * Writing pauses meanwhile, so a listener should only hand work over. It may append and release
+ * through the {@code try} methods, but must not wait for the journal. Its exceptions are logged and
+ * ignored.
  */
 public interface AppendListener {
 
-    /** For appends whose end nobody waits for. */
+    /** A listener that ignores the outcome. */
     AppendListener IGNORED =
             new AppendListener() {
                 @Override
@@ -24,12 +23,12 @@ public interface AppendListener {
                 public void onFailure(MpregStorageException failure) {}
             };
 
-    /** The record is as safe as was asked for. */
+    /** Reports that the record has reached the requested sync level. */
     void onDurable(long position);
 
     /**
-     * Whether the record is safe is unknown, and after the next start it may be there or not. The
-     * journal takes no records any more.
+     * Reports that the journal has failed and accepts no more records. This record may or may not
+     * exist after a restart.
      */
     void onFailure(MpregStorageException failure);
 }

@@ -3,12 +3,11 @@ package io.mpreg.engine.journal.spi;
 import java.nio.ByteBuffer;
 
 /**
- * One record as it was appended.
+ * An appended record.
  *
- * @param position where it is now
- * @param sequence its place in the order of all appends. It is the record's identity: it stays when
- *     the record is moved, and no other record ever has it
- * @param type the appender's own
+ * @param position its current position
+ * @param sequence its number in append order; unique, and unchanged when the record moves
+ * @param type the appender's record type
  * @param header the appender's first part
  * @param body the appender's second part
  */

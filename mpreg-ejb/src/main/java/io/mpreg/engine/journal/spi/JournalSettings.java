@@ -6,18 +6,18 @@ import java.util.Objects;
 /**
  * The sizes and limits of a journal.
  *
- * @param segmentBytes the size of a new segment; a record is at most {@link #maxRecordBytes}
- * @param maxBytes how many bytes all segments may take together; 0 for what the disk has
- * @param spareSegments how many segments at most are kept prepared, at least 3: two of them are a
- *     reserve, with which records can be released and moved when the disk is full
+ * @param segmentBytes the size of a new segment; see {@link #maxRecordBytes}
+ * @param maxBytes the maximum size of all segments; 0 for no limit
+ * @param spareSegments the maximum number of prepared segments, at least 3; two are a reserve for
+ *     releases and moves on a full disk
  * @param bufferBytes the size of a write buffer
- * @param pendingBytes how many bytes may wait to be written
- * @param pendingRecords how many records may wait to be confirmed
- * @param appendWait how long an append waits for room
- * @param liveShare compaction begins when the share of live bytes falls below: 0 to 0.9
- * @param compactFrom with fewer segments than this there is no compaction, and with less than half
- *     as many not even of a segment in which hardly anything lives
- * @param spin how long an idle writer looks for work before it parks
+ * @param pendingBytes the limit of unwritten bytes
+ * @param pendingRecords the limit of unconfirmed records
+ * @param appendWait the timeout of an append that waits for room
+ * @param liveShare the share of live bytes below which compaction starts, 0 to 0.9
+ * @param compactFrom the minimum number of segments for compaction; half as many suffice for a
+ *     nearly dead segment
+ * @param spin the time that an idle writer spins before it parks
  */
 public record JournalSettings(
         int segmentBytes,
@@ -59,7 +59,6 @@ public record JournalSettings(
         }
     }
 
-    /** What a node has that configures nothing. */
     public static JournalSettings defaults() {
         return new JournalSettings(
                 32 << 20,
@@ -74,7 +73,7 @@ public record JournalSettings(
                 Duration.ofNanos(50_000));
     }
 
-    /** The same with other sizes of segments and of the whole. */
+    /** Returns a copy with another segment size and total size. */
     public JournalSettings sizes(int segment, long most) {
         return new JournalSettings(
                 segment,
@@ -89,7 +88,7 @@ public record JournalSettings(
                 spin);
     }
 
-    /** The same with other limits of what waits. */
+    /** Returns a copy with other limits for pending writes. */
     public JournalSettings pending(long bytes, int records, Duration wait) {
         return new JournalSettings(
                 segmentBytes,
@@ -104,7 +103,7 @@ public record JournalSettings(
                 spin);
     }
 
-    /** The same with another beginning of compaction. */
+    /** Returns a copy with other compaction thresholds. */
     public JournalSettings compaction(double share, int from) {
         return new JournalSettings(
                 segmentBytes,
@@ -119,7 +118,7 @@ public record JournalSettings(
                 spin);
     }
 
-    /** How many bytes header and body of one record may have together. */
+    /** Returns the maximum size of a record's header and body together. */
     public int maxRecordBytes() {
         return segmentBytes - 4096 - 256;
     }

@@ -1,16 +1,17 @@
 package io.mpreg.engine.journal.spi;
 
-/** What a journal can do. */
+/** The operating state of a journal. */
 public enum JournalState {
-    /** Everything. */
+    /** All operations work. */
     OK,
-    /** The disk is full: it releases and reads, takes no new records, and goes on by itself. */
+    /** The disk is full. Releases and reads work; appends resume when there is space. */
     FULL,
     /**
-     * A write or force failed, or its files were deleted: it reads only, until it is opened again.
-     * Or no further file can be made, for another reason than space: then it goes on by itself.
+     * A write or force failed, or files were deleted: only reads work until the journal is
+     * reopened. Also the state while no segment can be created for a reason other than space, which
+     * clears by itself.
      */
     FAILED,
-    /** It was closed. */
+    /** The journal is closed. */
     CLOSED
 }

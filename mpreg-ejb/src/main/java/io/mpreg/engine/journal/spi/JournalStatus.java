@@ -1,25 +1,25 @@
 package io.mpreg.engine.journal.spi;
 
 /**
- * A journal at one moment.
+ * A snapshot of a journal. Counters start when it opens.
  *
- * @param state what it can do
- * @param reason why it is not {@link JournalState#OK}: what, where, what to do; else empty
+ * @param state the operating state
+ * @param reason the problem and its remedy; empty if the state is {@link JournalState#OK}
  * @param segments segments with records
  * @param spareSegments prepared segments without records
- * @param bytes bytes on disk of all segments
- * @param liveBytes bytes of records that are not released
- * @param liveRecords records that are not released
- * @param pendingBytes bytes that wait to be written
- * @param pendingRecords records that are not confirmed or failed yet
- * @param appended records taken since the opening
- * @param releases positions released since the opening
- * @param forces forces of the log since the opening
+ * @param bytes size of all segments on disk
+ * @param liveBytes bytes of unreleased records
+ * @param liveRecords unreleased records
+ * @param pendingBytes unwritten bytes
+ * @param pendingRecords records without an outcome yet
+ * @param appended accepted records
+ * @param releases released positions
+ * @param forces forces of the log
  * @param waits appends that had to wait for room
- * @param refused appends refused for a limit or for want of space
+ * @param refused appends refused at a limit or for lack of space
  * @param moved records that compaction moved
- * @param recycled segments used again
- * @param recovery what the opening found
+ * @param recycled reused segments
+ * @param recovery the result of recovery
  */
 public record JournalStatus(
         JournalState state,

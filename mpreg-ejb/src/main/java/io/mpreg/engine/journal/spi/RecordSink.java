@@ -1,18 +1,18 @@
 package io.mpreg.engine.journal.spi;
 
 /**
- * Gets the records of a {@link io.mpreg.engine.journal.Journal#readTogether}.
+ * Receives the records of a combined read.
  *
- * <p><b>Threads.</b> Called by the thread that reads, which holds no lock.
+ * <p><b>Threads.</b> Called on the reading thread, with no lock held.
  */
 @FunctionalInterface
 public interface RecordSink {
 
     /**
-     * A record that was asked for.
+     * Receives one record.
      *
-     * @param index which one it is of those
-     * @param entry the record, in buffers that are valid until this returns
+     * @param index its index among the requested positions
+     * @param entry the record; its buffers are valid only during the call
      */
     void read(int index, JournalRecord entry);
 }

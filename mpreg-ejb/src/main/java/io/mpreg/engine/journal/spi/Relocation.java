@@ -1,19 +1,20 @@
 package io.mpreg.engine.journal.spi;
 
 /**
- * Learns that compaction moved records.
+ * Receives the new positions of records that compaction moved.
  *
- * <p><b>Threads.</b> Called by the journal's keeper, which holds no lock. From the time that the
- * call returns the new position should be used. The old one is still understood for reading and
- * releasing until 262 144 further records were moved, so that a caller who looked it up before does
- * no harm. What it throws fails the journal.
+ * <p><b>Threads.</b> Called by the keeper with no lock held. Use the new position once the call
+ * returns. The old one still works for reads and releases during the next 262 144 moves, so a
+ * concurrent user of it is safe. An exception fails the journal.
  */
 @FunctionalInterface
 public interface Relocation {
 
-    /** For those who keep no positions. */
+    /** A listener for users that keep no positions. */
     Relocation NONE = (from, to) -> {};
 
-    /** The record is on stable storage at another position now, with its sequence as before. */
+    /**
+     * Reports that a record is on stable storage at a new position, with its sequence unchanged.
+     */
     void moved(long from, long to);
 }

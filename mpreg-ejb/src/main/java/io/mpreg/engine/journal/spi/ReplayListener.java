@@ -1,23 +1,21 @@
 package io.mpreg.engine.journal.spi;
 
 /**
- * Takes in the records that a journal holds when it is opened.
+ * Receives the live records when a journal opens.
  *
- * <p>Each record that was confirmed and not released is presented exactly once. Records that were
- * appended or released without being confirmed before a crash may be presented or not. They come in
- * the order of their positions. That is the order of their appends ({@link JournalRecord#sequence})
- * but for records that compaction moved: these come later than their sequence says. Who needs the
- * order of appends sorts by sequence.
+ * <p>Every confirmed, unreleased record is replayed exactly once. An append or release that was
+ * unconfirmed at a crash may or may not have taken effect. Records come in position order, so moved
+ * records come late; sort by {@link JournalRecord#sequence} for append order.
  *
- * <p><b>Threads.</b> Called by the thread that opens the journal.
+ * <p><b>Threads.</b> Called on the thread that opens the journal.
  */
 @FunctionalInterface
 public interface ReplayListener {
 
     /**
-     * Takes one record in.
+     * Receives one record.
      *
-     * @param entry the record; its buffers are read-only and borrowed, they change after the call
+     * @param entry the record; its buffers must not be changed and are valid only during the call
      */
     void record(JournalRecord entry);
 }

@@ -1,6 +1,6 @@
 package io.mpreg.engine.journal.spi;
 
-/** How safe a record is when it is confirmed. */
+/** The durability that a record reaches before it is confirmed. */
 public enum SyncLevel {
     /** On stable storage: survives the loss of power. */
     DISK,

@@ -3,9 +3,9 @@ package io.mpreg.engine.topic.table;
 import java.util.Arrays;
 
 /**
- * Which children an inner node has. A child knows its position in the list.
+ * The children of an inner node. Each child stores its position in this list.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class Children {
 
@@ -16,7 +16,7 @@ final class Children {
         return count;
     }
 
-    /** The child at a position, as {@link Tree} refers to it. */
+    /** Returns the {@link Tree} reference at a position. */
     int get(int position) {
         return references[position];
     }
@@ -25,7 +25,7 @@ final class Children {
         references[position] = reference;
     }
 
-    /** Adds a child; its position. */
+    /** Adds a child and returns its position. */
     int add(int reference) {
         if (count == references.length) {
             references = Arrays.copyOf(references, count + (count >> 3) + 1);
@@ -34,11 +34,7 @@ final class Children {
         return count++;
     }
 
-    /**
-     * Takes out what is at a position.
-     *
-     * @return what is there now instead; 0 if nothing
-     */
+    /** Removes a child and returns the reference that moved into its position, or 0. */
     int remove(int position) {
         int last = references[--count];
         references[position] = last;

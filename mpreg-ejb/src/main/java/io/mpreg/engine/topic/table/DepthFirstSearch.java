@@ -5,32 +5,30 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.TopicGrammar;
 
 /**
- * Finds the {@link PatternEnds ends} of all patterns that match a topic in a small tree, one branch
- * after the other: where everything is in the cache, what counts is how little there is to do, and
- * how few jumps cannot be foreseen.
+ * Finds the {@link PatternEnds ends} that match a topic in a small tree, one branch at a time. Such
+ * a tree fits into the CPU cache, so instruction count and branch prediction decide the speed.
  *
- * <p>Whether there is an edge '*' stands in a node's note; which others there are is asked of the
- * filter beside the table of edges. An edge is followed as soon as a slot looks like it; whether
- * all were what they seemed to be is asked where something is found. It gives up if not, for the
- * tree may have changed meanwhile, and where an edge '#' leads to more than one pattern; that is
- * for {@link TreeSearch}. Without such edges every node is reached in one way only.
+ * <p>A node's hint shows whether it has a '*' edge; the filter answers for literals. An edge is
+ * followed when its tag matches, and the path is verified only at a result. The search gives way to
+ * {@link TreeSearch} if that fails, as after a concurrent change, or if a '#' edge leads to an
+ * inner node. Without such edges every node has one path only.
  *
- * <p><b>Threads.</b> One at a time; makes no garbage.
+ * <p><b>Threads.</b> Not thread-safe. Allocates nothing.
  */
 final class DepthFirstSearch {
 
     private static final int GAVE_UP = -1;
-    private static final int MOST = 64;
+    private static final int MAX_RESULTS = 64;
 
     private final NodeSlab nodes;
     private final SlotTable edges;
     private final SegmentTable segments;
     private final TailMatcher tails;
 
-    /** The nodes on the way, by how many segments of the topic have been taken. */
+    /** The nodes of the current path, indexed by consumed segments. */
     private final int[] way = new int[TopicGrammar.MAX_SEGMENTS + 1];
 
-    /** Edges '*' to inner nodes that are still to be visited: at most one for each segment. */
+    /** Unvisited '*' edges to inner nodes, at most one per segment. */
     private final long[] later = new long[TopicGrammar.MAX_SEGMENTS + 1];
 
     private final long[] laterMarks = new long[TopicGrammar.MAX_SEGMENTS + 1];
@@ -38,7 +36,7 @@ final class DepthFirstSearch {
 
     private final long rootMark;
 
-    private final int[] found = new int[MOST];
+    private final int[] found = new int[MAX_RESULTS];
     private int count;
     private boolean doubtful;
 
@@ -51,18 +49,12 @@ final class DepthFirstSearch {
     }
 
     /*
-     * The only part of the edges and then that of the filter are looked up once: if they are
-     * replaced meanwhile, the former ones stay as they were then. Should the filter be newer than
-     * the edges, what it does not know any more has been reclaimed, and the match is made again.
-     *
-     * The slot of the topic's segment is read before it is known whether it is of use: a jump that
-     * was not foreseen then waits for nothing more. That a filter is read after the slot of the edge before
-     * is what makes sure that an inner node's children are not missed while the tree changes.
+     * The single part of the edge table, then that of the filter, is read once; replaced arrays stay unchanged. If the filter is newer than the edges, the entries it lacks were reclaimed and the match is repeated. The literal's slot is read speculatively, so a mispredicted branch has no further load to wait for. The filter is read after the parent edge's slot, so a concurrent change cannot hide an inner node's children.
      */
     /**
-     * Finds them, each once.
+     * Finds each matching end once.
      *
-     * @return how many there are; negative if it gave up, or there are too many
+     * @return their number; negative if the search gave up or found too many
      */
     int find(TopicName topic) {
         count = 0;
@@ -77,18 +69,18 @@ final class DepthFirstSearch {
         int length = topic.segments();
         int waiting = 0;
         long mark = rootMark;
-        int note = nodes.mask(Tree.ROOT);
+        int hint = nodes.mask(Tree.ROOT);
         int at = 0;
         long stars = 0;
         way[0] = Tree.ROOT;
         while (true) {
             long child = SlotTable.EMPTY;
             long next = 0;
-            if (EdgeHints.followedByHash(note)) {
-                if ((note & EdgeHints.ENDLESS) != 0) {
-                    add(PatternEnds.endless(way[at]), topic, at, stars);
+            if (EdgeHints.followedByHash(hint)) {
+                if ((hint & EdgeHints.TRAILING_HASH) != 0) {
+                    add(PatternEnds.trailingHash(way[at]), topic, at, stars);
                 }
-                if (EdgeHints.hasHash(note) != 0 && !followHash(part, mark, topic, at, stars)) {
+                if (EdgeHints.hasHash(hint) != 0 && !followHash(part, mark, topic, at, stars)) {
                     return GAVE_UP;
                 }
             }
@@ -96,7 +88,7 @@ final class DepthFirstSearch {
                 next = SlotTable.mark(mark, topic.key(at));
                 int hasLiteral = SlotFilter.mayHave(filter, next);
                 long nextSlot = SlotTable.either(part, next);
-                if (EdgeHints.hasStar(note) != 0) {
+                if (EdgeHints.hasStar(hint) != 0) {
                     long star = SlotTable.mark(mark, SegmentKeys.STAR);
                     long starSlot = SlotTable.either(part, star);
                     if (!SlotTable.certain(starSlot, star)) {
@@ -121,7 +113,7 @@ final class DepthFirstSearch {
                         child = nextSlot;
                     }
                 }
-            } else if ((note & EdgeHints.FILED) != 0) {
+            } else if ((hint & EdgeHints.TERMINAL) != 0) {
                 add(way[at], topic, at, stars);
             }
             if (child == SlotTable.EMPTY) {
@@ -134,26 +126,25 @@ final class DepthFirstSearch {
                 stars = stars & (1L << at) - 1 | 1L << at;
             }
             mark = next;
-            note = SlotTable.note(child);
+            hint = SlotTable.hint(child);
             way[++at] = SlotTable.id(child);
         }
     }
 
-    /** An end that was found. */
     int found(int index) {
         return found[index];
     }
 
-    /** Finds those of some leaves that match what follows in a topic. */
+    /** Collects the leaves of a slot that match the rest of the topic. */
     private void end(long slot, TopicName topic, int at, long stars) {
-        if (EdgeHints.mayEnd(SlotTable.note(slot), topic, at)) {
+        if (EdgeHints.mayEnd(SlotTable.hint(slot), topic, at)) {
             check(slot, topic, at, stars);
         }
     }
 
     private void check(long slot, TopicName topic, int at, long stars) {
         int first = SlotTable.id(slot) & Tree.NODE;
-        int leaves = EdgeHints.leaves(SlotTable.note(slot));
+        int leaves = EdgeHints.leaves(SlotTable.hint(slot));
         int[] chunk = nodes.chunk(first);
         if (NodeSlab.narrow(first) != 0) {
             int n = tails.sift(chunk, first, leaves, topic, at);
@@ -173,11 +164,7 @@ final class DepthFirstSearch {
         }
     }
 
-    /**
-     * Follows an edge '#' as far as leaves.
-     *
-     * @return false if it is not certain that it leads to leaves
-     */
+    /** Follows a '#' edge; returns false unless it is absent or certainly leads to leaves. */
     private boolean followHash(long[] part, long from, TopicName topic, int at, long stars) {
         long mark = SlotTable.mark(from, SegmentKeys.HASH);
         long slot = SlotTable.first(part, mark);
@@ -188,7 +175,7 @@ final class DepthFirstSearch {
             return false;
         }
         int first = SlotTable.id(slot) & Tree.NODE;
-        int leaves = EdgeHints.leaves(SlotTable.note(slot));
+        int leaves = EdgeHints.leaves(SlotTable.hint(slot));
         for (int leaf = first; leaf < first + leaves; leaf++) {
             if (tails.match(nodes.chunk(leaf), leaf, topic, at, true)) {
                 add(leaf, topic, at, stars);
@@ -200,7 +187,7 @@ final class DepthFirstSearch {
     }
 
     private void add(int end, TopicName topic, int at, long stars) {
-        if (proven(topic, at, stars)) {
+        if (verified(topic, at, stars)) {
             keep(end);
         } else {
             doubtful = true;
@@ -208,15 +195,15 @@ final class DepthFirstSearch {
     }
 
     private void keep(int end) {
-        if (count == MOST) {
+        if (count == MAX_RESULTS) {
             doubtful = true;
         } else {
             found[count++] = end;
         }
     }
 
-    /** Whether the edges on the way are what they seemed to be. */
-    private boolean proven(TopicName topic, int at, long stars) {
+    /** Verifies the edges of the current path. */
+    private boolean verified(TopicName topic, int at, long stars) {
         for (int i = at; i > 0; i--) {
             if (!leads(way[i], topic, i - 1, (stars >>> i - 1 & 1) != 0)) {
                 return false;
@@ -225,15 +212,15 @@ final class DepthFirstSearch {
         return true;
     }
 
-    /** Finds out where an edge leads if its slot did not tell; nowhere if there is no such edge. */
+    /** Resolves an ambiguous slot; returns an empty slot if the edge does not exist. */
     private long look(long[] part, long mark, TopicName topic, int at, boolean star) {
         long slot = SlotTable.first(part, mark);
         return SlotTable.alike(slot) ? exact(part, mark, topic, at, star) : slot;
     }
 
     /**
-     * The slot of an edge whose tag others have, too. If none is, there may be no such edge, or the
-     * node that it leaves has been replaced meanwhile.
+     * Returns the slot of an edge with a colliding tag. An empty result is inconclusive, because
+     * the parent may have been replaced.
      */
     private long exact(long[] part, long mark, TopicName topic, int at, boolean star) {
         int place = SlotTable.place(part, mark);
@@ -248,7 +235,7 @@ final class DepthFirstSearch {
         return slot;
     }
 
-    /** Whether the edge of a segment of the topic, or '*', leads from the node there to another. */
+    /** Returns whether the literal or '*' edge at a segment leads to a child. */
     private boolean leads(int child, TopicName topic, int at, boolean star) {
         int[] chunk = nodes.chunk(child);
         int base = NodeSlab.base(child);

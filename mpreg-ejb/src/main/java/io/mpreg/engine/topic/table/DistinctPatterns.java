@@ -5,15 +5,14 @@ import io.mpreg.wire.name.TopicGrammar;
 import java.util.Arrays;
 
 /**
- * Tells nodes apart by the pattern that ends there, for the case that one has moved to another node
- * and was met at both.
+ * Deduplicates nodes by their pattern, in case a pattern moved and was found at both nodes.
  *
- * <p><b>Threads.</b> One at a time; makes no garbage once its arrays have grown.
+ * <p><b>Threads.</b> Not thread-safe. Allocates nothing once its arrays have grown.
  */
 final class DistinctPatterns {
 
     private static final int SMALLEST = 32;
-    private static final int KEPT = 1 << 12;
+    private static final int MAX_RETAINED = 1 << 12;
 
     private final Tree tree;
     private final int[] path = new int[TopicGrammar.MAX_SEGMENTS + 1];
@@ -24,16 +23,16 @@ final class DistinctPatterns {
         this.tree = tree;
     }
 
-    /** Begins with no nodes, of which there will be that many at most. */
+    /** Empties the set and sizes it for a number of nodes. */
     void clear(int count) {
-        if (cells.length < count * 2 || cells.length > KEPT) {
+        if (cells.length < count * 2 || cells.length > MAX_RETAINED) {
             cells = new int[Math.max(SMALLEST, Integer.highestOneBit(count) * 4)];
         } else {
             Arrays.fill(cells, 0);
         }
     }
 
-    /** Whether no node with that pattern was added before. */
+    /** Adds a node and returns whether its pattern is new. */
     boolean add(int node) {
         int length = tree.path(node, path);
         long hash = 0;

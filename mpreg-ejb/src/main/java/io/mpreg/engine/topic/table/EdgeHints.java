@@ -4,28 +4,24 @@ import io.mpreg.engine.topic.SegmentKeys;
 import io.mpreg.engine.topic.TopicName;
 
 /**
- * What the slot of an edge says about what it leads to, so that most readers need not look at the
- * nodes themselves.
+ * The summary of an edge's target that is stored in its slot, so that most searches need not read
+ * the nodes.
  *
  * <pre>
- *                  21      20 ... 19          18           17 ... 0
- * inner           FILED    '#', '*' child     ENDLESS      a bit for each literal child's segment
- *
- *          21 ... 20        19         18 ... 16           15 ... 0
- * leaf        0           HASHED     length of tail      a trait of its first segment, or 0
- * leaves   how many - 1   -- lengths of tails --         a bit for each first segment
- *                           (19 ... 16)
+ * inner   21 TERMINAL, 20 '#' child, 19 '*' child, 18 TRAILING_HASH, 17-0 literal children
+ * leaf    21-20 zero, 19 HASHED, 18-16 tail length, 15-0 trait of the first tail segment, or 0
+ * leaves  21-20 count - 1, 19-16 tail lengths, 15-0 a bit for each first tail segment
  * </pre>
  *
- * Bits of literal children that have gone may stay. Of several leaves, there is a bit each for
- * tails of no, one, two, or more segments.
+ * <p>Bits of removed literal children may remain. A leaf group has one bit each for tails of zero,
+ * one, two, and more segments.
  */
 final class EdgeHints {
 
-    /** In the note of an inner node: a pattern ends there, or there and then with a '#'. */
-    static final int FILED = 1 << 21;
+    /** Flags of an inner node: a pattern ends here, or here with a trailing '#'. */
+    static final int TERMINAL = 1 << 21;
 
-    static final int ENDLESS = 1 << 18;
+    static final int TRAILING_HASH = 1 << 18;
 
     private static final int LITERALS = 18;
     private static final int STAR = 19;
@@ -34,7 +30,7 @@ final class EdgeHints {
     private static final int HASHED = 1 << 19;
     private static final int TAIL = 16;
 
-    /** The bits of a trait. */
+    /** The mask of a trait, which is a fingerprint of a key. */
     private static final int TRAIT = (1 << TAIL) - 1;
 
     private static final int LONG = 3;
@@ -42,7 +38,7 @@ final class EdgeHints {
 
     private EdgeHints() {}
 
-    /** Where a child of that key has its bit: 0 to 20. */
+    /** Returns the bit, 0 to 20, for a child with this key. */
     static int bit(long key) {
         if (key == SegmentKeys.STAR) {
             return STAR;
@@ -50,79 +46,79 @@ final class EdgeHints {
         return key == SegmentKeys.HASH ? HASH : literal(key);
     }
 
-    /** The same for the key of a topic's segment. */
+    /** Returns the bit for a literal key. */
     static int literal(long key) {
         return (int) ((key * SPREAD >>> 32) * LITERALS >>> 32);
     }
 
-    /** 1 if there may be a child whose bit that is, else 0. */
-    static int has(int note, int bit) {
-        return note >>> bit & 1;
+    /** Returns 1 if a child with this bit may exist, else 0. */
+    static int has(int hint, int bit) {
+        return hint >>> bit & 1;
     }
 
-    static int hasStar(int note) {
-        return has(note, STAR);
+    static int hasStar(int hint) {
+        return has(hint, STAR);
     }
 
-    static int hasHash(int note) {
-        return has(note, HASH);
+    static int hasHash(int hint) {
+        return has(hint, HASH);
     }
 
-    /** Whether a pattern ends at an inner node, or a '#' follows. */
-    static boolean stops(int note) {
-        return (note & (1 << HASH | ENDLESS | FILED)) != 0;
+    /** Returns whether a pattern ends at an inner node or a '#' follows it. */
+    static boolean stops(int hint) {
+        return (hint & (1 << HASH | TRAILING_HASH | TERMINAL)) != 0;
     }
 
-    /** Whether a '#' follows. */
-    static boolean followedByHash(int note) {
-        return (note & (1 << HASH | ENDLESS)) != 0;
+    /** Returns whether a '#' follows an inner node. */
+    static boolean followedByHash(int hint) {
+        return (hint & (1 << HASH | TRAILING_HASH)) != 0;
     }
 
     /**
-     * The note of a leaf.
+     * Returns the hint of a single leaf.
      *
-     * @param first the key of the first segment of its tail, or a wildcard's, or 0 if there is none
+     * @param first the key of its first tail segment; 0 for an empty tail
      */
     static int leaf(int tail, boolean hashed, long first) {
         return (hashed ? HASHED : 0) | tail << TAIL | (literalKey(first) ? trait(first) : 0);
     }
 
-    /** What one of several leaves adds to their note. */
+    /** Returns one leaf's bits in the hint of a group. */
     static int among(int tail, boolean hashed, long first) {
         int lengths = hashed ? 15 : 1 << Math.min(tail, LONG);
         int firsts = literalKey(first) ? 1 << spread(first) : first == 0 ? 0 : TRAIT;
         return lengths << TAIL | firsts;
     }
 
-    /** What their number adds to the note of several leaves. */
+    /** Returns the bits for the size of a group. */
     static int several(int leaves) {
         return leaves - 1 << MORE;
     }
 
-    /** How many leaves there are. */
-    static int leaves(int note) {
-        return (note >>> MORE) + 1;
+    /** Returns the number of leaves. */
+    static int leaves(int hint) {
+        return (hint >>> MORE) + 1;
     }
 
     private static boolean literalKey(long key) {
         return key != 0 && key != SegmentKeys.STAR && key != SegmentKeys.HASH;
     }
 
-    /** Whether the tail of any of the leaves may match the rest of a topic. */
-    static boolean mayEnd(int note, TopicName topic, int at) {
+    /** Returns whether any leaf's tail may match the rest of a topic. */
+    static boolean mayEnd(int hint, TopicName topic, int at) {
         int rest = topic.segments() - at;
-        if (note >>> MORE != 0) {
-            return (note >>> TAIL + Math.min(rest, LONG) & 1) != 0
-                    && (rest == 0 || (note >>> spread(topic.key(at)) & 1) != 0);
+        if (hint >>> MORE != 0) {
+            return (hint >>> TAIL + Math.min(rest, LONG) & 1) != 0
+                    && (rest == 0 || (hint >>> spread(topic.key(at)) & 1) != 0);
         }
-        if ((note & HASHED) == 0 && note >>> TAIL != rest) {
+        if ((hint & HASHED) == 0 && hint >>> TAIL != rest) {
             return false;
         }
-        int trait = note & TRAIT;
+        int trait = hint & TRAIT;
         return trait == 0 || rest > 0 && trait == trait(topic.key(at));
     }
 
-    /** Some bits of a key; odd. */
+    /** Returns an odd fingerprint of a key. */
     static int trait(long key) {
         return (int) (key * SPREAD >>> 40) & TRAIT | 1;
     }

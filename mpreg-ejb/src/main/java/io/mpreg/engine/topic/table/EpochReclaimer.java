@@ -6,22 +6,19 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * Keeps what has been taken out of a structure until no reader can still be looking at it.
+ * Delays the reuse of removed nodes until no reader can see them.
  *
- * <pre>
- * K. Fraser, Practical lock-freedom (2004): epoch based reclamation. A reader announces the epoch
- * in which it begins. The epoch advances when all readers at work have announced the present one;
- * so what was taken out in epoch e is seen by nobody any more in epoch e + 2.
- * </pre>
+ * <p>This is epoch-based reclamation (K. Fraser, Practical lock-freedom, 2004). A reader announces
+ * the epoch in which it starts. The epoch advances when all active readers have announced the
+ * current one, so an item retired in epoch e is invisible in epoch e + 2.
  *
- * <p><b>Threads.</b> One thread at a time retires; any number of readers begin and end meanwhile,
- * without waiting for anything.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers. Readers never wait.
  */
 final class EpochReclaimer {
 
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
 
-    private static final int PATIENCE = 8;
+    private static final int ADVANCE_EVERY = 8;
     private static final int KINDS = 3;
 
     /** A reader's announcement: the epoch in which it began. */
@@ -30,15 +27,15 @@ final class EpochReclaimer {
         private static final long FREE = 0;
         private static final long HELD = 1;
 
-        // The one cell that is used stands alone in its cache line.
+        // Padding gives the one used cell its own cache line.
         private final long[] cells = new long[16];
 
-        /** Says that the reader looks at nothing any more, but is still in use. */
+        /** Marks the reader as in use but not reading. */
         void pause() {
             CELL.setRelease(cells, 8, HELD);
         }
 
-        /** Says that the reader can be used by others. */
+        /** Marks the reader as available. */
         void free() {
             CELL.setRelease(cells, 8, FREE);
         }
@@ -59,7 +56,7 @@ final class EpochReclaimer {
         this.reclaim = reclaim;
     }
 
-    /** Makes a reader known. */
+    /** Registers a reader. */
     synchronized Announcement join() {
         Announcement[] more = Arrays.copyOf(readers, readers.length + 1);
         more[readers.length] = new Announcement();
@@ -67,53 +64,49 @@ final class EpochReclaimer {
         return more[more.length - 1];
     }
 
-    /** Forgets a reader that is idle and will stay so. */
+    /** Unregisters an idle reader. */
     synchronized void leave(Announcement reader) {
         readers = Arrays.stream(readers).filter(r -> r != reader).toArray(Announcement[]::new);
     }
 
-    /**
-     * Takes a reader that nobody uses; from here on nothing that it can reach is reclaimed.
-     *
-     * @return false if somebody uses it
-     */
+    /** Claims and announces a shared reader; returns false if it is in use. */
     boolean enter(Announcement reader) {
         return CELL.compareAndSet(reader.cells, 8, Announcement.FREE, epoch);
     }
 
-    /** Announces a reader that nobody else can take. */
+    /** Announces a reader that the caller owns. */
     void announce(Announcement reader) {
         CELL.setVolatile(reader.cells, 8, epoch);
     }
 
-    /** The present epoch, for a reader that begins without announcing itself. */
+    /** Returns the current epoch, for an optimistic reader that does not announce itself. */
     long epoch() {
         return epoch;
     }
 
     /**
-     * Whether nothing that a reader could see, since it began without announcing itself, has been
-     * reclaimed before now. If not, anything that it has read may be something else.
+     * Validates an optimistic read: returns whether nothing visible since an epoch has been
+     * reclaimed. Otherwise the data read is unreliable.
      */
-    boolean spared(long begun) {
+    boolean validate(long begun) {
         VarHandle.loadLoadFence();
         return epoch - begun < 2;
     }
 
-    /** Hands over what nothing leads to any more. Reclaimed later, in the order of retiring. */
+    /** Retires an unreachable item. Items are reclaimed in this order. */
     void retire(int what) {
         keep(what);
-        if (++sinceTried >= PATIENCE) {
+        if (++sinceTried >= ADVANCE_EVERY) {
             advance();
         }
     }
 
-    /** Keeps something for as long again: what has become unreachable only now. */
+    /** Keeps an item that has just become unreachable for a full epochs period. */
     void keep(int what) {
         limbos[(int) (epoch % KINDS)].add(what);
     }
 
-    /** Reclaims what can be. */
+    /** Advances the epoch if possible and reclaims the expired items. */
     void advance() {
         sinceTried = 0;
         VarHandle.fullFence();
@@ -125,12 +118,12 @@ final class EpochReclaimer {
             }
         }
         epoch = now + 1;
-        // Who sees anything of what follows sees the epoch, too.
+        // A reader that sees any later write also sees the new epoch.
         VarHandle.storeStoreFence();
         limbos[(int) ((now + 2) % KINDS)].drain(reclaim);
     }
 
-    /** How much waits. */
+    /** Returns the number of items awaiting reclamation. */
     int waiting() {
         return limbos[0].size + limbos[1].size + limbos[2].size;
     }

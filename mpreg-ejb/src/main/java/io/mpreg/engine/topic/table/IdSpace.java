@@ -5,29 +5,27 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which ids are taken, in chunks. Several ids side by side can be taken at once; all that is taken
- * in a chunk has the same size. Low ids are given out first, so that chunks at the end become free.
- * The id 0 is never given out.
+ * Allocates ids, or runs of adjacent ids, in chunks. All runs in a chunk have the same length. Low
+ * ids come first, so that the last chunks become free. Id 0 is never allocated.
  *
- * <p>There may be more than one kind of ids; a chunk's number modulo that of the kinds tells which
- * kind its ids are of.
+ * <p>A chunk's number modulo the number of kinds gives the kind of its ids.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class IdSpace {
 
-    /** How many ids can be taken at once; not more than 8, see {@link Tree}. */
-    static final int LARGEST = 4;
+    /** The longest run of ids; the encoding in {@link Tree} allows 8 at most. */
+    static final int MAX_RUN = 4;
 
-    /** A set of taken ids per chunk; none if the chunk does not exist. */
+    /** A bitmap of allocated ids per chunk; null if the chunk does not exist. */
     private long @Nullable [][] taken = new long[4][];
 
     private int[] counts = new int[4];
 
-    /** Of each kind, chunks that exist and are not full, by the size of what is taken there. */
+    /** Chunks with free ids, by kind and run length. */
     private final BitSet[][] open;
 
-    /** Of each kind, the chunks that exist, less what all of the kind have. */
+    /** Existing chunks by kind, indexed by chunk number divided by the number of kinds. */
     private final BitSet[] existing;
 
     private final int kinds;
@@ -37,17 +35,17 @@ final class IdSpace {
     private int size;
 
     /**
-     * All ids are free.
+     * Creates an empty space.
      *
-     * @param chunkBits how many ids there are in a chunk, as a power of two, at least 6
-     * @param kinds how many kinds of ids there are
+     * @param chunkBits log2 of the ids per chunk, at least 6
+     * @param kinds the number of id kinds
      */
     IdSpace(int chunkBits, int kinds) {
         this.kinds = kinds;
         this.chunkBits = chunkBits;
         this.chunkSize = 1 << chunkBits;
         this.existing = new BitSet[kinds];
-        this.open = new BitSet[kinds][LARGEST + 1];
+        this.open = new BitSet[kinds][MAX_RUN + 1];
         for (int kind = 0; kind < kinds; kind++) {
             existing[kind] = new BitSet();
             Arrays.setAll(open[kind], i -> new BitSet());
@@ -56,16 +54,13 @@ final class IdSpace {
         size = 0;
     }
 
-    /**
-     * The chunk of which the next ids of a kind, of that many at once, will be; it may not exist
-     * yet.
-     */
+    /** Returns the chunk for the next run of this length and kind; it may not exist yet. */
     int next(int several, int kind) {
         int turn = open[kind][several].nextSetBit(0);
         return (turn >= 0 ? turn : existing[kind].nextClearBit(0)) * kinds + kind;
     }
 
-    /** Takes some ids of a kind side by side; the first of them. */
+    /** Allocates a run and returns its first id. */
     int take(int several, int kind) {
         int chunk = next(several, kind);
         if (!exists(chunk)) {
@@ -89,11 +84,7 @@ final class IdSpace {
         return chunk << chunkBits | at;
     }
 
-    /**
-     * Takes ids back that were taken at once.
-     *
-     * @return whether their chunk has ceased to exist
-     */
+    /** Frees a run and returns whether its chunk was dropped. */
     boolean give(int id, int several) {
         int chunk = id >>> chunkBits;
         long[] bits = bits(chunk);
@@ -117,7 +108,7 @@ final class IdSpace {
         return true;
     }
 
-    /** How much of a chunk is needed for those that are taken there. */
+    /** Returns the length of the chunk's prefix that covers all allocated ids. */
     int needed(int chunk) {
         long[] bits = bits(chunk);
         for (int word = bits.length - 1; word >= 0; word--) {
@@ -133,7 +124,7 @@ final class IdSpace {
         return exists(chunk) && (bits(chunk)[(id & chunkSize - 1) >>> 6] & 1L << id) != 0;
     }
 
-    /** How many ids are taken. */
+    /** Returns the number of allocated ids. */
     int size() {
         return size;
     }

@@ -5,30 +5,30 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves that are to stand side by side at the end of one edge: collected first, and then written
- * with records as wide as they need.
+ * Builds the adjacent leaves at the end of one edge. It collects them first, then writes records as
+ * wide as they need.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class LeafGroup {
 
     private final Tree tree;
     private final NodeSlab nodes;
 
-    private final int[] rest = new int[NodeSlab.LONGEST_TAIL];
+    private final int[] rest = new int[NodeSlab.MAX_TAIL];
 
-    /** The segments of a pattern: those that lead to the leaves, and the tail of one of them. */
-    private final int[] path = new int[TopicGrammar.MAX_SEGMENTS + NodeSlab.LONGEST_TAIL + 1];
+    /** The segments that lead to the leaves, followed by the tail of one leaf. */
+    private final int[] path = new int[TopicGrammar.MAX_SEGMENTS + NodeSlab.MAX_TAIL + 1];
 
-    private final int[][] tails = new int[NodeSlab.LARGEST_BUNCH][NodeSlab.LONGEST_TAIL];
-    private final int[] lengths = new int[NodeSlab.LARGEST_BUNCH];
-    private final @Nullable Object[] values = new Object[NodeSlab.LARGEST_BUNCH];
+    private final int[][] tails = new int[NodeSlab.MAX_GROUP][NodeSlab.MAX_TAIL];
+    private final int[] lengths = new int[NodeSlab.MAX_GROUP];
+    private final @Nullable Object[] values = new Object[NodeSlab.MAX_GROUP];
 
     private int count;
     private int parent;
     private int depth;
 
-    /** All numbers of segments, one over the other, and the length of the longest tail. */
+    /** The bitwise OR of all segment ids, and the length of the longest tail. */
     private int numbers;
 
     private int longest;
@@ -38,7 +38,7 @@ final class LeafGroup {
         this.nodes = tree.nodes;
     }
 
-    /** Begins with no leaves for an edge. */
+    /** Starts an empty group for an edge. */
     void begin(int parent, int segment) {
         this.parent = parent;
         depth = tree.path(parent, path);
@@ -51,7 +51,7 @@ final class LeafGroup {
         longest = 0;
     }
 
-    /** Adds all of some leaves as they are. */
+    /** Adds a group of leaves unchanged. */
     void addAll(int leaves) {
         int first = leaves & Tree.NODE;
         for (int leaf = first; leaf < first + Tree.count(leaves); leaf++) {
@@ -59,22 +59,22 @@ final class LeafGroup {
         }
     }
 
-    /** Adds a leaf as it is. */
+    /** Adds a leaf unchanged. */
     void add(int leaf) {
         move(leaf, rest, 0, nodes.tail(leaf, rest, 0));
     }
 
-    /** Adds the pattern that has an end, with another tail. */
+    /** Adds the pattern of an end, with a new tail. */
     void move(int end, int[] path, int from, int to) {
-        Object filed = nodes.filed(end);
-        if (filed == null) {
-            throw new IllegalStateException("nothing is filed at node " + PatternEnds.node(end));
+        Object stored = nodes.stored(end);
+        if (stored == null) {
+            throw new IllegalStateException("nothing is stored at node " + PatternEnds.node(end));
         }
-        add(path, from, to, filed);
+        add(path, from, to, stored);
     }
 
     /** Adds a pattern whose tail is a range of a path. */
-    void add(int[] path, int from, int to, Object filed) {
+    void add(int[] path, int from, int to, Object stored) {
         int length = to - from;
         System.arraycopy(path, from, tails[count], 0, length);
         for (int i = from; i < to; i++) {
@@ -82,17 +82,17 @@ final class LeafGroup {
         }
         longest = Math.max(longest, length);
         lengths[count] = length;
-        values[count++] = filed;
+        values[count++] = stored;
     }
 
-    /** Writes the leaves, which nothing leads to yet; a reference to them. */
+    /** Writes the leaves, still unlinked, and returns a reference to them. */
     int write() {
         int first = nodes.leaves(count, numbers, depth + longest);
         for (int i = 0; i < count; i++) {
-            Object filed = values[i];
-            if (filed != null) {
+            Object stored = values[i];
+            if (stored != null) {
                 System.arraycopy(tails[i], 0, path, depth, lengths[i]);
-                nodes.leaf(first + i, parent, path, depth, depth + lengths[i], filed);
+                nodes.leaf(first + i, parent, path, depth, depth + lengths[i], stored);
             }
         }
         Arrays.fill(values, 0, count, null);

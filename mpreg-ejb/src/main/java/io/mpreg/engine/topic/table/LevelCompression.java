@@ -4,41 +4,35 @@ import io.mpreg.engine.topic.SegmentKeys;
 import io.mpreg.engine.topic.TopicName;
 
 /**
- * Where a match begins: not at the root, but at edges a few levels below it, as most of the nodes
- * above them only lead there.
+ * Lets a search start a few levels below the root (Nilsson and Karlsson, IP-Address Lookup Using
+ * LC-Tries, 1999).
  *
- * <pre>
- * An edge near the root has a shape: which of the segments up to it are '*'. Shapes are numbered
- * like the nodes of a binary heap: 1 is the root, and from shape s a literal leads to 2s and a '*'
- * to 2s + 1. The mark of an edge depends on the way only, so a match knows those of all shapes
- * beforehand, and need not look at the edges between (level compression: Nilsson and Karlsson,
- * IP-Address Lookup Using LC-Tries, 1999).
- * </pre>
+ * <p>The shape of an edge near the root says which segments on its path are '*'. Shapes are
+ * numbered like a binary heap: 1 is the root, a literal leads from s to 2s, and '*' to 2s + 1. An
+ * edge's mark depends only on its path, so a search can compute the marks of all shapes directly.
+ * It starts with all shapes at one depth, plus the stops above: leaves, nodes where a pattern ends,
+ * and nodes followed by '#'.
  *
- * It begins with the edges of all shapes at some depth; and above it, with those to something that
- * it must not miss: leaves, a node where a pattern ends, or one that a '#' follows.
+ * <p>Searches start at the root while patterns move between levels or stale edges are kept for
+ * readers. A search that started earlier notices the changed version.
  *
- * <p>While patterns move from one level to another, and as long as edges are kept for readers on
- * their way, a match begins at the root. One that has begun otherwise before sees that the version
- * is another one.
- *
- * <p><b>Threads.</b> One thread at a time changes it; any number read it meanwhile.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers.
  */
 final class LevelCompression {
 
     /** The shape of the root. */
     static final int ROOT = 1;
 
-    /** How many levels can be passed over. */
+    /** The maximum number of skipped levels. */
     private static final int DEEPEST = 3;
 
-    /** How many shapes there are. */
+    /** The number of shapes. */
     static final int SHAPES = 2 << DEEPEST;
 
-    /** With how many edges a match begins at most: more cost more than they spare. */
-    private static final int MOST = 8;
+    /** The maximum number of start edges; more cost more than they save. */
+    private static final int MAX_START_EDGES = 8;
 
-    /** Where in {@link #chosen} the depth is. */
+    /** The bit offset of the depth in {@link #chosen}. */
     private static final int DEPTH = 16;
 
     private final int[] edges = new int[SHAPES];
@@ -47,39 +41,39 @@ final class LevelCompression {
     private boolean moving;
     private int version;
 
-    /** The shapes to begin with, and how deep they are, or 0: {@link #publish} compares them. */
+    /** The last published result of {@link #chosen}. */
     private int published = chosen();
 
     private volatile SearchStart start = at(published);
 
-    // ---- what readers use
+    // ---- reading
 
-    /** Where a match that begins now is to begin. */
+    /** Returns the starting point for a new search. */
     SearchStart start() {
         return start;
     }
 
-    /** How many segments lead to an edge of a shape. */
+    /** Returns the number of segments in a shape. */
     static int taken(int shape) {
         return Integer.SIZE - 1 - Integer.numberOfLeadingZeros(shape);
     }
 
-    /** Which of the segments that lead to an edge of a shape are '*', as bits; the lowest first. */
+    /** Returns the '*' segments of a shape as bits, the first segment lowest. */
     static int stars(int shape) {
         return Integer.reverse(shape) >>> -taken(shape);
     }
 
-    /** Whether the first segment that leads to an edge of a shape is a '*'. */
+    /** Returns whether a shape's first segment is '*'. */
     static boolean beginsWithStar(int shape) {
         return (shape >>> taken(shape) - 1 & 1) != 0;
     }
 
-    /** Whether a match that began there has missed nothing, and seen nothing twice. */
+    /** Returns whether a search from this start can have neither missed nor repeated a pattern. */
     boolean unmoved(SearchStart begun) {
         return begun.depth() == 0 || start.version() == begun.version();
     }
 
-    /** The marks of the edges of all shapes, as far as that many segments of a topic. */
+    /** Computes the marks of all shapes for the first segments of a topic. */
     static void marks(long root, TopicName topic, int segments, long[] marks) {
         marks[ROOT] = root;
         long key = topic.key(0);
@@ -104,42 +98,42 @@ final class LevelCompression {
         marks[2 * shape + 1] = SlotTable.mark(mark, SegmentKeys.STAR);
     }
 
-    // ---- what the writer uses
+    // ---- writing
 
-    /** The shape of an edge; 0 if it is too far below, or the one that it follows has none. */
+    /** Returns an edge's shape; 0 if it is too deep, is '#', or its parent has none. */
     static int shape(int before, int segment) {
         int shape = before * 2 + (segment == SegmentTable.STAR ? 1 : 0);
         return before == 0 || segment == SegmentTable.HASH || shape >= SHAPES ? 0 : shape;
     }
 
-    /** Whether nodes that edges of a shape lead to are passed over. */
+    /** Returns whether searches may skip the nodes of a shape. */
     static boolean isPassed(int shape) {
         return shape > 0 && shape < SHAPES / 2;
     }
 
-    /** Says, before there is an edge, that there will be. */
+    /** Counts an edge. Call this before the edge exists. */
     void link(int shape, boolean stop) {
         count(edges, shape, 1);
         count(stops, shape, stop ? 1 : 0);
     }
 
-    /** Says that there is no such edge any more. */
+    /** Uncounts a removed edge. */
     void unlink(int shape, boolean stop) {
         count(edges, shape, -1);
         count(stops, shape, stop ? -1 : 0);
     }
 
-    /** Says, before an edge of a shape leads to something not to be missed, that it will. */
+    /** Counts a stop. Call this before the edge becomes one. */
     void stop(int shape) {
         count(stops, shape, 1);
     }
 
-    /** Says that an edge leads to nothing of that kind any more. */
+    /** Uncounts a stop. */
     void pass(int shape) {
         count(stops, shape, -1);
     }
 
-    /** Says, before patterns move from one level to another, that they do until {@link #rest}. */
+    /** Announces that patterns will move between levels until {@link #rest}. */
     void move() {
         if (!moving) {
             moving = true;
@@ -148,7 +142,7 @@ final class LevelCompression {
         }
     }
 
-    /** Says that no patterns move any more. */
+    /** Ends a {@link #move}. */
     void rest() {
         if (moving) {
             moving = false;
@@ -156,13 +150,13 @@ final class LevelCompression {
         }
     }
 
-    /** Says that an edge that leads nowhere is kept for a while; see {@link #unlink}. */
+    /** Counts a stale edge that is kept for running searches. */
     void keep() {
         kept++;
     }
 
-    /** Says that one of those edges has gone. */
-    void letGo() {
+    /** Uncounts a stale edge. */
+    void releaseKept() {
         kept--;
         publish();
     }
@@ -192,11 +186,11 @@ final class LevelCompression {
                 : SearchStart.below(version, chosen >>> DEPTH, chosen & (1 << DEPTH) - 1);
     }
 
-    /** The depth and the shapes to begin with; 0 for the root. */
+    /** Returns the packed start depth and shapes; 0 for the root. */
     private int chosen() {
         for (int depth = moving || kept > 0 ? 0 : DEEPEST; depth > 1; depth--) {
             int shapes = shapes(depth);
-            if (Integer.bitCount(shapes) <= MOST) {
+            if (Integer.bitCount(shapes) <= MAX_START_EDGES) {
                 return depth << DEPTH | shapes;
             }
         }

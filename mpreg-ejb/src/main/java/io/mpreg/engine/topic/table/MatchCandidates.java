@@ -4,26 +4,26 @@ import io.mpreg.engine.topic.TopicName;
 import java.util.Arrays;
 
 /**
- * The {@link PatternEnds ends} that a match has come to: first those that may be found, until what
- * is to be compared has come from the memory, then those that are.
+ * The {@link PatternEnds ends} that a search has reached. They are candidates while their records
+ * load from memory, and results once compared.
  *
- * <p>Below an edge '#' a node can be reached several times; only there, and only for further '#',
- * has anything to be remembered so that nothing is found twice.
+ * <p>A node below a '#' edge can be reached several times. Only there, and only for further '#',
+ * are visits tracked to avoid duplicates.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class MatchCandidates {
 
     private static final int SMALL = 64;
-    private static final int KEPT = 1 << 12;
+    private static final int MAX_RETAINED = 1 << 12;
 
     private final NodeSlab nodes;
-    private final SearchPath trail;
+    private final SearchPath path;
     private final TailMatcher tails;
     private final DistinctPatterns distinct;
     private final VisitedNodes visited = new VisitedNodes();
 
-    /** Edges to leaves, or the complement of one to a node where patterns end with a '#'. */
+    /** Edges to leaves; complemented for a node with a trailing '#'. */
     private int[] waiting = new int[SMALL];
 
     private int waits;
@@ -31,12 +31,12 @@ final class MatchCandidates {
     private int count;
     private int below;
 
-    /** Depends on what was only read so that it comes; else it would not be read. */
+    /** Consumes the prefetched values, so that the compiler keeps the reads. */
     private int touched;
 
-    MatchCandidates(Tree tree, SearchPath trail, TailMatcher tails) {
+    MatchCandidates(Tree tree, SearchPath path, TailMatcher tails) {
         this.nodes = tree.nodes;
-        this.trail = trail;
+        this.path = path;
         this.tails = tails;
         this.distinct = new DistinctPatterns(tree);
     }
@@ -48,20 +48,20 @@ final class MatchCandidates {
         visited.clear();
     }
 
-    /** Whether a node is reached for the first time. */
+    /** Returns whether a node is reached for the first time. */
     boolean visit(int node) {
         return visited.add(node);
     }
 
-    /** Keeps an edge to leaves of which some may match. */
+    /** Queues an edge to leaves that may match. */
     void await(int edge, int leaves) {
-        touched += nodes.touch(trail.node(edge), leaves);
+        touched += nodes.touch(path.node(edge), leaves);
         put(edge);
     }
 
-    /** Keeps a node where patterns end with a '#'. */
-    void awaitEndless(int edge) {
-        touched += nodes.touchInner(trail.node(edge));
+    /** Queues a node with a trailing '#'. */
+    void awaitTrailingHash(int edge) {
+        touched += nodes.touchInner(path.node(edge));
         put(~edge);
     }
 
@@ -72,15 +72,11 @@ final class MatchCandidates {
         waiting[waits++] = edge;
     }
 
-    /**
-     * Finds those that match.
-     *
-     * @return false if an edge on the way only looked like the one looked for
-     */
+    /** Compares the candidates; returns false if a followed edge was a tag collision. */
     boolean check(TopicName topic) {
         for (int i = 0; i < waits; i++) {
             int edge = waiting[i];
-            if (!(edge < 0 ? checkEndless(topic, ~edge) : checkLeaves(topic, edge))) {
+            if (!(edge < 0 ? checkTrailingHash(topic, ~edge) : checkLeaves(topic, edge))) {
                 return false;
             }
         }
@@ -88,16 +84,16 @@ final class MatchCandidates {
     }
 
     private boolean checkLeaves(TopicName topic, int edge) {
-        long slot = trail.slots[edge];
-        long link = trail.links[edge];
+        long slot = path.slots[edge];
+        long link = path.links[edge];
         int first = SlotTable.id(slot) & Tree.NODE;
-        int leaves = EdgeHints.leaves(SlotTable.note(slot));
+        int leaves = EdgeHints.leaves(SlotTable.hint(slot));
         int at = SearchPath.taken(link);
         int[] chunk = nodes.chunk(first);
         boolean hash = SearchPath.kind(link) == SearchPath.HASH;
         if (NodeSlab.narrow(first) != 0 && !hash && !isBelow(edge)) {
             int stars = SearchPath.stars(link);
-            int parent = trail.before(edge);
+            int parent = path.before(edge);
             int n = tails.sift(chunk, first, leaves, topic, at);
             for (int i = 0; i < n; i++) {
                 int leaf = tails.candidate(i);
@@ -118,35 +114,31 @@ final class MatchCandidates {
         return true;
     }
 
-    private boolean checkEndless(TopicName topic, int edge) {
-        return findOnce(PatternEnds.endless(trail.node(edge)), edge, topic);
+    private boolean checkTrailingHash(TopicName topic, int edge) {
+        return findOnce(PatternEnds.trailingHash(path.node(edge)), edge, topic);
     }
 
-    /**
-     * Finds an end.
-     *
-     * @return false if an edge on the way there only looked like the one looked for
-     */
+    /** Adds an end to the results; returns false if an edge on its path was a tag collision. */
     boolean find(int end, int edge, TopicName topic) {
-        boolean proven = trail.proven(edge, topic);
-        if (proven) {
+        boolean verified = path.verified(edge, topic);
+        if (verified) {
             keep(end, isBelow(edge));
         }
-        return proven;
+        return verified;
     }
 
-    /** The same for an end that is met several times below an edge '#'. */
+    /** Like {@link #find}, for an end that may be reached repeatedly below a '#' edge. */
     private boolean findOnce(int end, int edge, TopicName topic) {
-        boolean proven = trail.proven(edge, topic);
+        boolean verified = path.verified(edge, topic);
         boolean isBelow = isBelow(edge);
-        if (proven && (!isBelow || visited.add(end))) {
+        if (verified && (!isBelow || visited.add(end))) {
             keep(end, isBelow);
         }
-        return proven;
+        return verified;
     }
 
     private boolean isBelow(int edge) {
-        return (trail.links[edge] & SearchPath.BELOW) != 0;
+        return (path.links[edge] & SearchPath.BELOW) != 0;
     }
 
     private void keep(int end, boolean isBelow) {
@@ -163,21 +155,19 @@ final class MatchCandidates {
         return count;
     }
 
-    /** An end that was found. */
     int found(int index) {
         return found[index];
     }
 
-    /** Whether some might have been found twice, had the tree changed meanwhile. */
+    /** Returns whether a concurrent change could have produced duplicates. */
     boolean mayRepeat() {
         return below > 1;
     }
 
     /*
-     * Below an edge '#' an edge is followed several times, and may lead to another node each time if
-     * the tree changes meanwhile.
+     * Removes duplicates. An edge below '#' is followed repeatedly, and a concurrent change may give it another target each time.
      */
-    void removeDoubles() {
+    void removeDuplicates() {
         distinct.clear(count);
         int kept = 0;
         for (int i = 0; i < count; i++) {
@@ -188,12 +178,12 @@ final class MatchCandidates {
         count = kept;
     }
 
-    /** Lets go of arrays that are larger than most topics need. */
+    /** Drops oversized arrays. */
     void trim() {
-        if (found.length > KEPT) {
+        if (found.length > MAX_RETAINED) {
             found = new int[SMALL];
         }
-        if (waiting.length > KEPT) {
+        if (waiting.length > MAX_RETAINED) {
             waiting = new int[SMALL];
         }
     }

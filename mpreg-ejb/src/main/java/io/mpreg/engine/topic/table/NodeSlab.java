@@ -6,44 +6,43 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of a tree of segments, as records of ints in chunks, with a reference each to what is
- * filed there; those that may be inner nodes have one more, to what is filed under a '#' after it.
+ * The nodes of the trie, as int records in chunks. Each node has a reference to its values; wide
+ * records have a second one for a trailing '#'.
  *
  * <pre>
- *                0                  1             2           3           4          5, 6   7
- * inner   parent               FILED, ENDLESS   segment     mask       patterns      mark   -
- * leaf    n, HASHED, parent          -          segment   tail 0, ...                     tail 4
- * narrow  n, HASHED, parent   segments 0, 1   segments 2, 3   segments 4, 5
+ * int     0                  1              2              3              4         5, 6  7
+ * inner   parent             flags          segment        mask           patterns  mark  -
+ * leaf    n, HASHED, parent  -              segment        tail 0 ...                     tail 4
+ * narrow  n, HASHED, parent  segments 0, 1  segments 2, 3  segments 4, 5
  * </pre>
  *
- * The mask tells which segments' children there are; the mark is that of the edge to the node. A
- * node's children are found through {@link SlotTable}. A leaf stands for one pattern, whose last n
- * segments are its tail. Up to {@link #LARGEST_BUNCH} leaves that the same edge leads to have ids
- * side by side, and records of one kind: narrow ones if all their patterns have at most {@link
- * #WHOLE} segments, with small numbers. A narrow record holds the whole pattern, so that nothing
- * else has to be read to prove that it matches. Chunks with odd numbers hold narrow records only.
+ * <p>The mask summarizes the children, which are found through {@link SlotTable}; the mark belongs
+ * to the edge to the node. A leaf stands for one pattern, whose last n segments are its tail. Up to
+ * {@link #MAX_GROUP} leaves share an edge and have adjacent ids. Their records are narrow if every
+ * pattern has at most {@link #WHOLE} segments with small ids. A narrow record holds the whole
+ * pattern, so it can be verified without further reads. Odd chunks hold the narrow records.
  *
- * <p><b>Threads.</b> One thread at a time changes nodes; any number read them meanwhile, as long as
- * they are protected by {@link EpochReclaimer}. Parent, segment and tail of a node never change.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers. {@link EpochReclaimer}
+ * protects readers. A node's parent, segment and tail never change.
  */
 final class NodeSlab {
 
-    /** How many nodes a chunk has room for at most, as a power of two. */
+    /** Log2 of the maximum number of nodes per chunk. */
     static final int BITS = 9;
 
     private static final int CHUNK = 1 << BITS;
     private static final int PLACE = CHUNK - 1;
 
-    /** By how many nodes a chunk grows at least. */
+    /** The minimum growth of a chunk, in nodes. */
     private static final int STEP = 8;
 
-    /** How many ints a narrow record has, as a power of two; others have twice as many. */
+    /** Log2 of the ints in a narrow record; wide records have twice as many ints. */
     private static final int WIDTH = 2;
 
-    /** The highest number of a segment that fits into a narrow record. */
+    /** The highest segment id that fits into a narrow record. */
     private static final int NUMBERS = (1 << 16) - 1;
 
-    /** How many segments a narrow record has room for. */
+    /** The segment capacity of a narrow record. */
     static final int WHOLE = 6;
 
     static final int HEAD = 0;
@@ -51,49 +50,49 @@ final class NodeSlab {
     private static final int SEGMENT = 2;
     static final int MASK = 3;
 
-    /** In an inner node: how many patterns end there or below. */
+    /** Field of an inner node: the number of patterns that end at or below it. */
     static final int PATTERNS = 4;
 
     private static final int MARK = 5;
 
-    /** Where the tail of a leaf begins. */
+    /** The offset of the tail in a wide leaf. */
     private static final int WIDE_TAIL = 3;
 
-    /** Where the pattern of a leaf begins if its record is narrow. */
+    /** The offset of the pattern in a narrow leaf. */
     private static final int PATTERN = 1;
 
-    /** How many segments the tail of a leaf can hold. */
-    static final int LONGEST_TAIL = 5;
+    /** The maximum number of segments in a tail. */
+    static final int MAX_TAIL = 5;
 
-    static final int LARGEST_BUNCH = IdSpace.LARGEST;
+    static final int MAX_GROUP = IdSpace.MAX_RUN;
 
-    /** In the head of a leaf: there is a '#' in its tail. */
+    /** Head flag of a leaf whose tail contains '#'. */
     static final int HASHED = 1 << 27;
 
-    /** Where in the head of a leaf the length of its tail and one is; that of a node has 0. */
+    /** The bit offset in the head of the tail length plus one; inner nodes have 0 there. */
     static final int TAIL = 28;
 
-    /** In INFO of an inner node: something is filed there, or under a '#' that follows. */
-    static final int FILED = 1;
+    /** INFO flags of an inner node: a pattern ends here, or here with a trailing '#'. */
+    static final int TERMINAL = 1;
 
-    static final int ENDLESS = 2;
+    static final int TRAILING_HASH = 2;
 
     private static final VarHandle INTS = MethodHandles.arrayElementVarHandle(int[].class);
-    private static final VarHandle FILINGS = MethodHandles.arrayElementVarHandle(Object[].class);
+    private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(Object[].class);
 
     private final IdSpace ids = new IdSpace(BITS, 2);
     private volatile int @Nullable [][] records = new int[4][];
-    private volatile @Nullable Object @Nullable [][] filings = new Object[4][];
+    private volatile @Nullable Object @Nullable [][] valueChunks = new Object[4][];
 
-    /** Where a node, or the first leaf of some, is in the list of its parent's children. */
+    /** The position of each node or leaf group among its parent's children. */
     private int @Nullable [][] positions = new int[4][];
 
     /** The children of inner nodes; none where records are narrow. */
     private @Nullable Children @Nullable [][] children = new Children[4][];
 
-    // ---- what readers use
+    // ---- reading
 
-    /** The chunk that holds a node. */
+    /** Returns the chunk that holds a node. */
     int[] chunk(int node) {
         int[] chunk = records[node >>> BITS];
         if (chunk == null) {
@@ -102,39 +101,39 @@ final class NodeSlab {
         return chunk;
     }
 
-    /** 1 if a node's record is narrow, else 0. */
+    /** Returns 1 if a node's record is narrow, else 0. */
     static int narrow(int node) {
         return node >>> BITS & 1;
     }
 
-    /** How many ints the record of a node has. */
+    /** Returns the number of ints in a node's record. */
     static int width(int node) {
         return 2 << WIDTH >> narrow(node);
     }
 
-    /** Where a node begins in its chunk. */
+    /** Returns a node's offset in its chunk. */
     static int base(int node) {
         return (node & PLACE) << WIDTH + 1 >> narrow(node);
     }
 
-    /** The parent of a node that begins there. */
+    /** Returns the parent from a record. */
     static int parent(int[] chunk, int base) {
         return chunk[base] & Tree.NODE;
     }
 
-    /** The segment of a node that begins there. */
+    /** Returns the segment from a record. */
     static int segment(int[] chunk, int base, int node) {
         return narrow(node) == 0
                 ? chunk[base + SEGMENT]
                 : whole(chunk, base, depth(chunk, base) - 1);
     }
 
-    /** A segment of the pattern in a narrow record that begins there; 0 if it has no such. */
+    /** Returns a pattern segment from a narrow record; 0 past the end. */
     static int whole(int[] chunk, int base, int index) {
         return chunk[base + PATTERN + (index >> 1)] >>> ((~index & 1) << 4) & NUMBERS;
     }
 
-    /** How many segments lead to the tail in a narrow record that begins there. */
+    /** Returns the number of segments before the tail in a narrow record. */
     static int depth(int[] chunk, int base) {
         int length = WHOLE;
         while (length > 0 && whole(chunk, base, length - 1) == 0) {
@@ -143,17 +142,17 @@ final class NodeSlab {
         return length - tail(chunk[base + HEAD]);
     }
 
-    /** Where in a leaf's record that begins there its tail does; see {@link #tail}. */
+    /** Returns the index at which a leaf's tail starts; see {@link #tail}. */
     static int tailAt(int[] chunk, int base, int narrow) {
         return narrow == 0 ? WIDE_TAIL : depth(chunk, base);
     }
 
-    /** A segment in a leaf's record that begins there. */
+    /** Returns a segment from a leaf's record. */
     static int tail(int[] chunk, int base, int narrow, int at) {
         return narrow == 0 ? chunk[base + at] : whole(chunk, base, at);
     }
 
-    /** A field that changes. */
+    /** Reads a mutable field. */
     static int read(int[] chunk, int at) {
         return (int) INTS.getAcquire(chunk, at);
     }
@@ -162,43 +161,40 @@ final class NodeSlab {
         return read(chunk(node), base(node) + field);
     }
 
-    /** What is filed at an {@link PatternEnds end}: nothing, one value, or {@link ValueSet}. */
-    @Nullable Object filed(int end) {
-        @Nullable Object[] chunk = filings[PatternEnds.node(end) >>> BITS];
-        return chunk == null ? null : FILINGS.getAcquire(chunk, filing(end));
-    }
-
-    /** Where in its chunk the reference to what is filed at an end is. */
-    private static int filing(int end) {
-        return ((end & PLACE) << 1 >> narrow(end)) + (PatternEnds.isEndless(end) ? 1 : 0);
-    }
-
     /**
-     * Reads a little of some leaves side by side and of what is filed there, so that it is on its
-     * way to the processor.
-     *
-     * @return anything
+     * Returns the content of an {@link PatternEnds end}: null, one value, or a {@link ValueSet}.
      */
+    @Nullable Object stored(int end) {
+        @Nullable Object[] chunk = valueChunks[PatternEnds.node(end) >>> BITS];
+        return chunk == null ? null : VALUES.getAcquire(chunk, valueIndex(end));
+    }
+
+    /** Returns the index of an end's value reference in its chunk. */
+    private static int valueIndex(int end) {
+        return ((end & PLACE) << 1 >> narrow(end)) + (PatternEnds.isTrailingHash(end) ? 1 : 0);
+    }
+
+    /** Prefetches adjacent leaves and their value references. The result is meaningless. */
     int touch(int first, int count) {
         int[] chunk = chunk(first);
         int base = base(first);
         int last = base + (count - 1) * width(first);
-        @Nullable Object[] filed = filings[first >>> BITS];
-        int some = filed == null || filed[filing(first)] == null ? 0 : 1;
+        @Nullable Object[] stored = valueChunks[first >>> BITS];
+        int some = stored == null || stored[valueIndex(first)] == null ? 0 : 1;
         return chunk[base] + chunk[base + last >>> 1] + chunk[last + 1] + some;
     }
 
-    /** The same for an inner node and what is filed there under a '#'. */
+    /** Prefetches an inner node and the value reference of its trailing '#'. */
     int touchInner(int node) {
-        return chunk(node)[base(node)] + (filed(PatternEnds.endless(node)) == null ? 0 : 1);
+        return chunk(node)[base(node)] + (stored(PatternEnds.trailingHash(node)) == null ? 0 : 1);
     }
 
-    /** What {@link EdgeHints} says about an inner node. */
+    /** Returns the {@link EdgeHints hint} of an inner node. */
     int mask(int node) {
         return get(node, MASK);
     }
 
-    /** The mark of the edge that leads to an inner node. */
+    /** Returns the mark of the edge to an inner node. */
     long mark(int node) {
         int[] chunk = chunk(node);
         int base = base(node) + MARK;
@@ -209,17 +205,17 @@ final class NodeSlab {
         return get(node, HEAD) >>> TAIL != 0;
     }
 
-    /** How many segments the tail of a leaf with that head has. */
+    /** Returns the tail length from a leaf's head. */
     static int tail(int head) {
         return (head >>> TAIL) - 1;
     }
 
-    // ---- what the writer uses
+    // ---- writing
 
     /**
-     * A node that nothing leads to yet.
+     * Creates an unlinked inner node.
      *
-     * @param mark that of the edge which will
+     * @param mark the mark of its future edge
      */
     int inner(int parent, int segment, long mark) {
         int node = create(1, 0);
@@ -238,22 +234,22 @@ final class NodeSlab {
     }
 
     /**
-     * Ids side by side for leaves that are to be written.
+     * Allocates adjacent ids for leaves.
      *
-     * @param numbers no number of a segment in them has a bit that this has not
-     * @param longest how many segments the longest pattern has
+     * @param numbers the bitwise OR of their segment ids
+     * @param longest the number of segments in the longest pattern
      */
     int leaves(int size, int numbers, int longest) {
         return create(size, numbers <= NUMBERS && longest <= WHOLE ? 1 : 0);
     }
 
     /**
-     * Writes a leaf that nothing leads to yet.
+     * Writes an unlinked leaf.
      *
      * @param path the segments of its pattern
-     * @param depth how many of them lead to its tail
+     * @param depth the number of segments before its tail
      */
-    void leaf(int leaf, int parent, int[] path, int depth, int length, Object filed) {
+    void leaf(int leaf, int parent, int[] path, int depth, int length, Object stored) {
         int[] chunk = chunk(leaf);
         int base = base(leaf);
         int head = parent | length - depth + 1 << TAIL;
@@ -270,10 +266,10 @@ final class NodeSlab {
                         (i < length ? path[i] << 16 : 0) | (i + 1 < length ? path[i + 1] : 0);
             }
         }
-        file(leaf, filed);
+        store(leaf, stored);
     }
 
-    /** The segments of a leaf's tail, and how many there are. */
+    /** Copies a leaf's tail and returns its length. */
     int tail(int leaf, int[] into, int at) {
         int[] chunk = chunk(leaf);
         int base = base(leaf);
@@ -285,7 +281,7 @@ final class NodeSlab {
         return length;
     }
 
-    /** A segment of a leaf's tail. */
+    /** Returns one segment of a leaf's tail. */
     int tail(int leaf, int index) {
         int[] chunk = chunk(leaf);
         int base = base(leaf);
@@ -316,7 +312,7 @@ final class NodeSlab {
         }
     }
 
-    /** The children of an inner node. */
+    /** Returns the children of an inner node. */
     Children children(int node) {
         Children[] listed = children[node >>> BITS];
         Children found = listed == null ? null : listed[node & PLACE];
@@ -326,27 +322,27 @@ final class NodeSlab {
         return found;
     }
 
-    void file(int end, @Nullable Object filed) {
-        @Nullable Object[] chunk = filings[PatternEnds.node(end) >>> BITS];
+    void store(int end, @Nullable Object stored) {
+        @Nullable Object[] chunk = valueChunks[PatternEnds.node(end) >>> BITS];
         if (chunk != null) {
-            FILINGS.setRelease(chunk, filing(end), filed);
+            VALUES.setRelease(chunk, valueIndex(end), stored);
         }
     }
 
-    /** Gives nodes free, side by side, that no reader can reach any more. */
+    /** Frees adjacent nodes that no reader can reach. */
     void reclaim(int first, int size) {
         int chunk = first >>> BITS;
         Children[] listed = children[chunk];
         for (int node = first; node < first + size; node++) {
-            file(node, null);
+            store(node, null);
             if (listed != null) {
-                file(PatternEnds.endless(node), null);
+                store(PatternEnds.trailingHash(node), null);
                 listed[node & PLACE] = null;
             }
         }
         if (ids.give(first, size)) {
             records[chunk] = null;
-            filings[chunk] = null;
+            valueChunks[chunk] = null;
             positions[chunk] = null;
             children[chunk] = null;
             return;
@@ -357,7 +353,7 @@ final class NodeSlab {
         }
     }
 
-    /** How many nodes there is room for in a chunk. */
+    /** Returns the node capacity of a chunk. */
     private int size(int chunk) {
         int[] there = records[chunk];
         return there == null ? 0 : there.length / width(chunk << BITS);
@@ -366,10 +362,11 @@ final class NodeSlab {
     private int create(int size, int narrow) {
         int chunk = ids.next(size, narrow);
         if (chunk > Tree.NODE >>> BITS) {
-            throw new IllegalStateException("there are " + ids.size() + " nodes, no more can be");
+            throw new IllegalStateException(
+                    "there are " + ids.size() + " nodes, which is the limit");
         }
         if (chunk >= records.length) {
-            filings = Arrays.copyOf(filings, chunk * 2);
+            valueChunks = Arrays.copyOf(valueChunks, chunk * 2);
             records = Arrays.copyOf(records, chunk * 2);
             positions = Arrays.copyOf(positions, chunk * 2);
             children = Arrays.copyOf(children, chunk * 2);
@@ -383,19 +380,17 @@ final class NodeSlab {
     }
 
     /*
-     * A reader that still has the chunk as it was began before anything that happens to the new one.
-     * Who comes to a node that had no place there has read an edge to it, so reads the new one; and
-     * nobody is at nodes that have none any more, or it reads again (see Lookup).
+     * A reader that holds the old chunk started before any change to the new one. A reader that reaches an added node has read an edge to it, and so sees the new chunk. A reader at a node that was cut off retries (see TableReader).
      */
     private void resize(int chunk, int size) {
         int @Nullable [][] allRecords = records;
-        @Nullable Object @Nullable [][] allFilings = filings;
+        @Nullable Object @Nullable [][] allValueChunks = valueChunks;
         int[] there = allRecords[chunk];
-        @Nullable Object[] filed = allFilings[chunk];
+        @Nullable Object[] stored = allValueChunks[chunk];
         int[] listed = positions[chunk];
         int references = size << 1 >> narrow(chunk << BITS);
-        allFilings[chunk] =
-                filed == null ? new Object[references] : Arrays.copyOf(filed, references);
+        allValueChunks[chunk] =
+                stored == null ? new Object[references] : Arrays.copyOf(stored, references);
         int ints = size * width(chunk << BITS);
         allRecords[chunk] = there == null ? new int[ints] : Arrays.copyOf(there, ints);
         positions[chunk] = listed == null ? new int[size] : Arrays.copyOf(listed, size);
@@ -403,8 +398,8 @@ final class NodeSlab {
             Children[] lists = children[chunk];
             children[chunk] = lists == null ? new Children[size] : Arrays.copyOf(lists, size);
         }
-        // Who reads these from now on sees the chunk, too.
-        filings = allFilings;
+        // These volatile writes publish the chunk.
+        valueChunks = allValueChunks;
         records = allRecords;
     }
 

@@ -1,24 +1,22 @@
 package io.mpreg.engine.topic.table;
 
 /**
- * Where patterns end, as a number: a leaf, an inner node, or an inner node and the '#' that follows
- * it. Such a '#' has neither an edge nor a leaf, as long as nothing follows it.
- *
- * <p><b>Threads.</b> Without state.
+ * Encodes the end of a pattern as an int: a leaf, an inner node, or an inner node plus a trailing
+ * '#'. A trailing '#' has neither an edge nor a leaf.
  */
 final class PatternEnds {
 
-    private static final int ENDLESS = 1 << 28;
+    private static final int TRAILING_HASH = 1 << 28;
 
     private PatternEnds() {}
 
-    /** The end of what leads to an inner node and goes on with nothing but a '#'. */
-    static int endless(int node) {
-        return node | ENDLESS;
+    /** Returns the end for an inner node followed by a trailing '#'. */
+    static int trailingHash(int node) {
+        return node | TRAILING_HASH;
     }
 
-    static boolean isEndless(int end) {
-        return (end & ENDLESS) != 0;
+    static boolean isTrailingHash(int end) {
+        return (end & TRAILING_HASH) != 0;
     }
 
     static int node(int end) {

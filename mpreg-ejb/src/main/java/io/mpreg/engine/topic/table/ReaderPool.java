@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readers of a tree: one for each match at work, used again and again.
+ * A pool with one reader for each running match.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; nobody waits.
+ * <p><b>Threads.</b> Thread-safe and non-blocking.
  */
 final class ReaderPool {
 
@@ -22,7 +22,7 @@ final class ReaderPool {
         this.tree = tree;
     }
 
-    /** A reader that has begun; {@link TableReader#close} it. */
+    /** Claims a reader, which the caller must {@linkplain TableReader#close close}. */
     TableReader begin() {
         int lane = ThreadStripes.current(LANES);
         TableReader lookup = own.getAcquire(lane);
@@ -44,7 +44,7 @@ final class ReaderPool {
                 if (lookup.begin()) {
                     return lookup;
                 }
-                // A match within a match.
+                // This is a nested match.
                 break;
             }
         }
@@ -58,13 +58,13 @@ final class ReaderPool {
                 return lookup;
             }
         }
-        // Many threads, or matches within matches: one more, for this time only.
+        // Too many threads or nested matches: use a temporary reader.
         TableReader more = new TableReader(tree, null);
         more.begin();
         return more.once();
     }
 
-    /** Puts another reader in the place of one, unless somebody else did; the one that is there. */
+    /** Replaces a reader unless another thread did, and returns the winner. */
     private static TableReader replace(
             AtomicReferenceArray<TableReader> lanes,
             int at,

@@ -4,18 +4,17 @@ import io.mpreg.engine.topic.TopicName;
 import java.util.Arrays;
 
 /**
- * The edges that a match has come to, in the order in which it looks at them, each with the one
- * before: at once its queue and the way back by which what it finds is proven.
- *
- * <p>A match follows an edge as soon as a slot looks like it. Whether every edge really was the one
- * looked for is asked only where something is found at the end.
+ * The edges that a search has reached, each linked to its predecessor. It is both the work queue
+ * and the path for verifying a result.
  *
  * <pre>
  * link     63 ... 32         31 ... 12   11       10      9 ... 4   3       2       1, 0
  *          the edge before   stars       PASSED   FIRST   taken     AGAIN   BELOW   kind
  * </pre>
  *
- * <p><b>Threads.</b> One at a time.
+ * <p>A search follows an edge as soon as its tag matches, and verifies the path only at a result.
+ *
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class SearchPath {
 
@@ -26,40 +25,40 @@ final class SearchPath {
     static final int STAR = 1;
     static final int HASH = 2;
 
-    /** It is, or is below, an edge '#'. */
+    /** Flag: the edge is a '#' edge or lies below one. */
     static final int BELOW = 1 << 2;
 
-    /** The edge '#' has been followed before, and is for one more segment now. */
+    /** Flag: a '#' edge is followed again, for one more segment. */
     private static final int AGAIN = 1 << 3;
 
-    /** A match began with it, so the edge before is not known; see {@link LevelCompression}. */
+    /** Flag: the search started at this edge, so its predecessor is unknown. */
     private static final int FIRST = 1 << 10;
 
-    /** Nothing that a segment leads to from here has to be met: the match began further below. */
+    /** Flag: the literal and '*' children need no visit, because the search started below them. */
     static final int PASSED = 1 << 11;
 
-    /** Which of the first segments of the way were taken by '*'. */
+    /** The offset of the bits for the leading segments that '*' consumed. */
     private static final int STARS = 12;
 
     private static final int ALL_STARS = -1 << STARS;
 
-    /** What an edge hands on to those that follow. */
-    private static final int HANDED_ON = ALL_STARS | BELOW;
+    /** The bits that the following edges inherit. */
+    private static final int INHERITED = ALL_STARS | BELOW;
 
     private static final int TAKEN = 4;
-    private static final int MOST_TAKEN = (1 << 6) - 1;
+    private static final int MAX_TAKEN = (1 << 6) - 1;
     private static final int ORIGIN = 32;
 
     private static final int SMALL = 64;
-    private static final int KEPT = 1 << 12;
+    private static final int MAX_RETAINED = 1 << 12;
 
     private final Tree tree;
     private final NodeSlab nodes;
     private final SegmentTable segments;
 
     /**
-     * What was read where an edge was looked for, the edge's mark, and its link. One that need not
-     * be looked at when its turn comes has a slot that says that others are like it.
+     * The slot, mark and link of each edge. An edge that needs no further visit has the ALIKE flag
+     * in its slot.
      */
     long[] slots = new long[SMALL];
 
@@ -73,9 +72,9 @@ final class SearchPath {
     }
 
     /**
-     * Begins at the root.
+     * Starts at the root.
      *
-     * @param passed whether only its '#' is of interest
+     * @param passed whether only the root's '#' matters
      */
     void begin(boolean passed) {
         slots[0] = SlotTable.slot(Tree.ROOT, nodes.mask(Tree.ROOT));
@@ -83,40 +82,40 @@ final class SearchPath {
         links[0] = link(0, 0, passed ? PASSED : 0);
     }
 
-    /** The link of an edge with which a match begins. */
+    /** Returns the link of a start edge. */
     static long first(int shape, boolean passed) {
         int flags = passed ? FIRST | PASSED : FIRST;
         return link(
                 0, LevelCompression.taken(shape), LevelCompression.stars(shape) << STARS | flags);
     }
 
-    /** The link of an edge for a segment of the topic, taken after another. */
+    /** Returns the link of a literal edge that follows an edge. */
     static long onward(int edge, long link) {
-        return link(edge, taken(link) + 1, (int) link & HANDED_ON);
+        return link(edge, taken(link) + 1, (int) link & INHERITED);
     }
 
-    /** The same for an edge '*', after so many segments. */
+    /** Turns the link of a literal edge into that of its '*' sibling. */
     static long star(long onward, int taken) {
         return onward | STAR | 1L << STARS + taken & ALL_STARS & 0xFFFFFFFFL;
     }
 
-    /** Which of the first segments of the way to an edge were taken by '*'; the lowest first. */
+    /** Returns the leading segments that '*' consumed as bits, the first lowest. */
     static int stars(long link) {
         return (int) link >>> STARS;
     }
 
     /**
-     * What is known of an edge beside its slot and mark.
+     * Encodes a link.
      *
-     * @param origin the index of the edge before
-     * @param taken how many segments of the topic have been taken with it
-     * @param flags its kind, and perhaps {@link #BELOW}
+     * @param origin the index of the preceding edge
+     * @param taken the number of consumed segments, including this edge's
+     * @param flags the kind, and possibly {@link #BELOW}
      */
     static long link(int origin, int taken, int flags) {
         return (long) origin << ORIGIN | (taken << TAKEN | flags) & 0xFFFFFFFFL;
     }
 
-    /** The link of the same edge '#' for the next segment. */
+    /** Returns the link of the same '#' edge for the next segment. */
     static long again(long link) {
         return (link | AGAIN) + (1 << TAKEN);
     }
@@ -125,9 +124,9 @@ final class SearchPath {
         return (link & AGAIN) != 0;
     }
 
-    /** How many segments of the topic have been taken with an edge. */
+    /** Returns the number of consumed segments. */
     static int taken(long link) {
-        return (int) link >>> TAKEN & MOST_TAKEN;
+        return (int) link >>> TAKEN & MAX_TAKEN;
     }
 
     static int origin(long link) {
@@ -138,19 +137,19 @@ final class SearchPath {
         return (int) link & KIND;
     }
 
-    /** The node, or the first of the leaves, to which an edge leads. */
+    /** Returns the node or first leaf that an edge leads to. */
     int node(int edge) {
         return SlotTable.id(slots[edge]) & Tree.NODE;
     }
 
-    /** The node that an edge leaves; 0 if the match began with it. */
+    /** Returns an edge's source node; 0 for a start edge. */
     int before(int edge) {
         long link = links[edge];
         return (link & FIRST) == 0 ? node(origin(link)) : 0;
     }
 
-    /** Whether an edge, and all before it, are what they seemed to be. */
-    boolean proven(int edge, TopicName topic) {
+    /** Verifies an edge and all its predecessors. */
+    boolean verified(int edge, TopicName topic) {
         for (int i = edge; i > 0; i = origin(links[i])) {
             if (!leads(i, topic, node(i))) {
                 return false;
@@ -159,7 +158,7 @@ final class SearchPath {
         return true;
     }
 
-    /** Whether an edge leads to a node. */
+    /** Returns whether an edge leads to a node. */
     boolean leads(int edge, TopicName topic, int child) {
         long link = links[edge];
         return (link & FIRST) == 0
@@ -178,7 +177,7 @@ final class SearchPath {
                         : segment == kind);
     }
 
-    /** Makes room for some more edges after so many. */
+    /** Ensures capacity for more edges. */
     void room(int count, int more) {
         if (count + more > slots.length) {
             slots = Arrays.copyOf(slots, count * 2);
@@ -187,9 +186,9 @@ final class SearchPath {
         }
     }
 
-    /** Lets go of arrays that are larger than most topics need. */
+    /** Drops oversized arrays. */
     void trim() {
-        if (slots.length > KEPT) {
+        if (slots.length > MAX_RETAINED) {
             slots = new long[SMALL];
             marks = new long[SMALL];
             links = new long[SMALL];

@@ -1,8 +1,7 @@
 package io.mpreg.engine.topic.table;
 
 /**
- * Where a match begins: at the root, or at edges a few levels below it, as {@link LevelCompression}
- * finds best.
+ * The starting point of a search: the root, or edges below it that {@link LevelCompression} chose.
  *
  * <p><b>Threads.</b> Immutable.
  */
@@ -17,7 +16,7 @@ final class SearchStart {
 
     private final int stars;
 
-    /** What a {@link SearchPath} is to know of each edge. */
+    /** The {@link SearchPath} link of each edge. */
     private final long[] links;
 
     private SearchStart(int version, int depth, boolean root, int[] shapes) {
@@ -34,16 +33,16 @@ final class SearchStart {
         this.stars = begin;
     }
 
-    /** At the root, as if there were no levels to pass over. */
+    /** Returns a start at the root. */
     static SearchStart atRoot(int version) {
         return new SearchStart(version, 0, true, new int[0]);
     }
 
     /**
-     * Below the root.
+     * Returns a start below the root.
      *
-     * @param depth how many levels are passed over
-     * @param shapes those of the edges to begin with, as bits; the root's, if something ends there
+     * @param depth the number of skipped levels
+     * @param shapes the start shapes as bits, including the root's if a pattern ends there
      */
     static SearchStart below(int version, int depth, int shapes) {
         int edges = shapes & ~(1 << LevelCompression.ROOT);
@@ -60,25 +59,25 @@ final class SearchStart {
         return new SearchStart(version, depth, edges != shapes, list);
     }
 
-    /** Which of the changes that move patterns was the last one before. */
+    /** Returns the number of pattern moves before this start was chosen. */
     int version() {
         return version;
     }
 
-    /** How many levels are passed over; 0 if none are. */
+    /** Returns the number of skipped levels. */
     int depth() {
         return depth;
     }
 
-    /** Whether the root is to be looked at. */
+    /** Returns whether the search must visit the root. */
     boolean root() {
         return root;
     }
 
     /**
-     * How many edges there are to begin with.
+     * Returns the number of start edges.
      *
-     * @param literals 0 if there is nothing below the literal that the topic begins with
+     * @param literals 0 if the root has no child for the topic's first segment
      */
     int edges(int literals) {
         return literals == 0 ? stars : shapes.length;

@@ -9,18 +9,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every segment that some pattern holds, each with a number.
+ * Interns the segments of all patterns as reference-counted ids.
  *
- * <p>A segment that its keys do not identify (see {@link SegmentKeys}) is kept as bytes beside
- * them.
+ * <p>A segment that its {@link SegmentKeys keys} do not identify is also stored as bytes.
  *
- * <p><b>Threads.</b> One thread at a time changes it and looks segments up; any number compare them
- * with a topic's meanwhile. A number is not used again before every reader that may know it has
- * gone: see {@link EpochReclaimer}.
+ * <p><b>Threads.</b> One thread at a time changes the table or looks up ids; any number compare ids
+ * with topics. {@link EpochReclaimer} delays the reuse of an id.
  */
 final class SegmentTable {
 
-    /** How many segments there are in a chunk, as a power of two. */
+    /** Log2 of the segments per chunk. */
     private static final int BITS = 6;
 
     private static final int CHUNK = 1 << BITS;
@@ -29,7 +27,7 @@ final class SegmentTable {
     static final int STAR = 1;
     static final int HASH = 2;
 
-    /** The number of a segment that no pattern holds. */
+    /** The id of a segment that no pattern contains. */
     static final int UNKNOWN = -1;
 
     private final SlotTable slots = new SlotTable(id -> mark(key(id)), false);
@@ -50,12 +48,12 @@ final class SegmentTable {
         keys[0][ids.take(1, 0)] = SegmentKeys.HASH;
     }
 
-    /** What {@link SegmentKeys} makes of a segment. */
+    /** Returns a segment's {@link SegmentKeys key}. */
     long key(int id) {
         return key(keys, id);
     }
 
-    /** The keys of all segments, to look up several. */
+    /** Returns all keys, for repeated lookups. */
     long[][] keys() {
         return keys;
     }
@@ -64,7 +62,7 @@ final class SegmentTable {
         return keys[id >>> BITS][id & MASK];
     }
 
-    /** Whether a segment is that one of a topic. Makes no garbage. */
+    /** Returns whether an id stands for a topic's segment. Allocates nothing. */
     boolean is(int id, TopicName topic, int segment) {
         long key = topic.key(segment);
         return key(id) == key && (key > 0 || isLong(id, topic, segment));
@@ -81,20 +79,12 @@ final class SegmentTable {
         return chunk.length == 0 ? 0 : chunk[id & MASK];
     }
 
-    /**
-     * The numbers of a pattern's segments.
-     *
-     * @return how many there are
-     */
+    /** Looks up the ids of a pattern's segments and returns their number. */
     int find(String pattern, int[] into) {
         return read(pattern, into, false);
     }
 
-    /**
-     * The numbers of a pattern's segments, each used once more from now on.
-     *
-     * @return how many there are
-     */
+    /** Interns a pattern's segments, adding a reference to each, and returns their number. */
     int intern(String pattern, int[] into) {
         return read(pattern, into, true);
     }
@@ -140,7 +130,7 @@ final class SegmentTable {
         return SlotTable.mark(key);
     }
 
-    /** Whether a segment is the one that begins there. Makes no garbage. */
+    /** Compares a segment with the text at an offset. Allocates nothing. */
     private boolean same(int id, String text, int from) {
         byte[] name = names[id >>> BITS][id & MASK];
         boolean wide = name[0] == 0;
@@ -186,7 +176,7 @@ final class SegmentTable {
         return id;
     }
 
-    /** Characters below 256 as a byte each, all others as two after a zero. */
+    /** Encodes as Latin-1 if possible, otherwise as a zero byte followed by UTF-16. */
     private static byte[] bytes(String segment) {
         if (segment.chars().allMatch(c -> c < 0x100)) {
             return segment.getBytes(StandardCharsets.ISO_8859_1);
@@ -198,10 +188,8 @@ final class SegmentTable {
     }
 
     /**
-     * Uses a segment once less.
-     *
-     * @return whether it is not used any more: nobody finds it now, and {@link #reclaim} must
-     *     follow
+     * Drops a reference. Returns whether it was the last; the segment is then unlisted, and {@link
+     * #reclaim} must follow.
      */
     boolean release(int id) {
         if (id <= HASH || --uses[id >>> BITS][id & MASK] > 0) {
@@ -211,7 +199,7 @@ final class SegmentTable {
         return true;
     }
 
-    /** Gives the number of a released segment free for others. */
+    /** Frees the id of a released segment. */
     void reclaim(int id) {
         int chunk = id >>> BITS;
         if (names[chunk].length > 0) {
@@ -229,7 +217,7 @@ final class SegmentTable {
     private static final long[] NO_KEYS = {};
     private static final byte[][] NO_NAMES = {};
 
-    /** Makes room for the next number. */
+    /** Makes room for the next id. */
     private void open() {
         int chunk = ids.next(1, 0);
         if (chunk == uses.length) {

@@ -4,19 +4,19 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Tells which entries a {@link SlotTable} does not have, so that hardly anybody looks for them.
+ * A filter that answers most lookups of absent {@link SlotTable} entries.
  *
- * <p>For each slot it has a byte: a bit for each eighth of the tags, set if there is such an entry
- * whose chain begins there. A few bits may stay when their entries have gone.
+ * <p>Each slot has a byte with one bit per eighth of the tags. A bit is set if an entry with such a
+ * tag has that home slot. Some bits may outlive their entries.
  *
- * <p><b>Threads.</b> One thread at a time changes it; any number read it meanwhile without waiting.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers.
  */
 final class SlotFilter {
 
     private static final VarHandle BYTE = MethodHandles.arrayElementVarHandle(byte[].class);
     private static final VarHandle PART = MethodHandles.arrayElementVarHandle(byte[][].class);
 
-    /** Where in a mark are the bits of a tag that count; the lowest one is always set. */
+    /** The offset of the tag bits used, skipping the lowest, which is always set. */
     private static final int EIGHTH = SlotTable.TAG + 1;
 
     static final byte[][] NONE = {};
@@ -24,30 +24,30 @@ final class SlotFilter {
     private volatile byte[][] parts = NONE;
 
     /**
-     * Its parts, which are those of the table; none if there is no filter now. As long as this is
-     * the same array, it is kept up to date.
+     * Returns one part per table part, or none without a filter. An array stays current until it is
+     * replaced.
      */
     byte[][] parts() {
         return parts;
     }
 
-    /** Whether there is a filter now. */
+    /** Returns whether the filter is in use. */
     boolean exists() {
         return parts != NONE;
     }
 
-    /** 1 if there may be an entry with this mark, else 0. */
+    /** Returns 1 if an entry with this mark may exist, else 0. */
     static int mayHave(byte[][] parts, long mark) {
         return mayHave(part(parts, mark), mark);
     }
 
-    /** The same, asked of the part where it would be. */
+    /** Returns 1 if the mark's part may hold such an entry, else 0. */
     static int mayHave(byte[] part, long mark) {
         int place = SlotTable.place(part.length, mark);
         return (byte) BYTE.getAcquire(part, place) >>> eighth(mark) & 1;
     }
 
-    /** The one of all parts that tells about this mark. */
+    /** Returns the part for a mark. */
     static byte[] part(byte[][] parts, long mark) {
         int p = parts.length == 1 ? 0 : (int) mark & parts.length - 1;
         return (byte[]) PART.getAcquire(parts, p);
@@ -57,18 +57,18 @@ final class SlotFilter {
         return (int) (mark >>> EIGHTH) & 7;
     }
 
-    /** Notes that there is an entry with this mark in a part. */
+    /** Adds a mark to a part. */
     void add(int p, long mark) {
         add(parts[p], mark);
     }
 
-    /** The same in a part that nobody sees yet. */
+    /** Adds a mark to a part, which need not be published yet. */
     static void add(byte[] part, long mark) {
         int place = SlotTable.place(part.length, mark);
         BYTE.setRelease(part, place, (byte) (part[place] | 1 << eighth(mark)));
     }
 
-    /** Forgets an entry that has gone from a part, unless what is noted may be of another. */
+    /** Clears a removed entry's bit, unless another entry may share it. */
     void remove(int p, long mark, long[] slots) {
         int from = SlotTable.place(slots, mark);
         for (int at = from; slots[at] != SlotTable.EMPTY; at = SlotTable.next(slots, at)) {
@@ -80,17 +80,16 @@ final class SlotFilter {
         BYTE.setRelease(part, from, (byte) (part[from] & ~(1 << eighth(mark))));
     }
 
-    /** Puts another part in the place of one. */
+    /** Replaces one part. */
     void replace(int p, byte[] part) {
         PART.setRelease(parts, p, part);
     }
 
-    /** Puts other parts in the place of all. */
+    /** Replaces all parts. */
     void replace(byte[][] after) {
         parts = after;
     }
 
-    /** Ceases to exist. */
     void clear() {
         parts = NONE;
     }

@@ -7,47 +7,46 @@ import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
 /**
- * A hash table from 64-bit hashes to ids that stands for any keys: it finds candidates, the caller
- * verifies them.
+ * An open-addressing hash table from marks (64-bit hashes) to ids. It stores no keys, so the caller
+ * verifies each candidate.
  *
  * <pre>
  * slot     63 ... 53    52 ... 50    49 ... 28    27       26 ... 0
- *           tag          reach        note        ALIKE    id
+ *           tag          reach        hint        ALIKE    id
  * </pre>
  *
- * A slot is one long, written at once. Its tag is the upper end of the hash, whose lower half tells
- * the place; the note says something about the id. The reach is not about the entry, but about all
- * whose place is that slot: among how many slots from there on they stand, or 7 if among more. Who
- * looks for what is not there so reads few slots, also in a table that is nearly full. A large
- * table is cut into parts that grow and shrink on their own, so that no change takes long.
+ * <p>A slot is one atomically written long. The tag is the top of the mark, whose lower half
+ * selects the home slot. The hint describes the id. The reach is the probe length of the entries
+ * whose home is this slot, or 7 if it is longer; it keeps misses short in a nearly full table. A
+ * large table is split into parts that resize independently, so no change takes long.
  *
- * <p><b>Threads.</b> One thread at a time changes it; any number read it meanwhile without waiting.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers.
  */
 final class SlotTable {
 
-    /** No entry, and none after it in this chain. */
+    /** An empty slot, which ends a probe sequence. */
     static final long EMPTY = 0;
 
-    /** Ids are smaller, and not 0. */
+    /** The exclusive upper bound of ids; 0 is not an id. */
     static final int IDS = 1 << 27;
 
-    /** How many bits a note has. */
-    static final int NOTE_BITS = 22;
+    /** The width of a hint. */
+    static final int HINT_BITS = 22;
 
-    /** In a slot: others that are met on the same way may have the same tag. */
+    /** Slot flag: another slot in the probe sequence may have the same tag. */
     static final long ALIKE = 1L << 27;
 
-    private static final int NOTE = 28;
+    private static final int HINT = 28;
     static final int TAG = 53;
 
     private static final int REACH = 50;
     private static final int FAR = 7;
     private static final long REACHES = (long) FAR << REACH;
 
-    /** An entry that has gone; others of its chain may follow. Its id is 0, its tag nobody's. */
-    private static final long GONE = 1L << NOTE;
+    /** A tombstone. Its id is 0, and its tag matches no mark. */
+    private static final long TOMBSTONE = 1L << HINT;
 
-    /** How many parts a large table has; a small one has one, which stays in the cache. */
+    /** The number of parts of a large table; a small table has one. */
     private static final int PARTS = 256;
 
     private static final int LARGE = 1 << 14;
@@ -64,18 +63,17 @@ final class SlotTable {
     private final boolean filtered;
     private volatile long[][] parts = {new long[SMALLEST]};
 
-    /** Entries in each part, and those plus the gone ones. */
+    /** Entries per part, without and with tombstones. */
     private int[] live = new int[1];
 
     private int[] used = new int[1];
     private int entries;
 
     /**
-     * A table without entries.
+     * Creates an empty table.
      *
-     * @param hashes tells the {@link #mark} under which an id that is in the table was entered
-     * @param filtered whether there is to be a filter, for those who often look for what is not
-     *     here
+     * @param hashes returns the {@link #mark} of an id in the table
+     * @param filtered whether to keep a filter, for frequent lookups of absent keys
      */
     SlotTable(IntToLongFunction hashes, boolean filtered) {
         this.hashes = hashes;
@@ -83,44 +81,43 @@ final class SlotTable {
         refilter();
     }
 
-    /** What a key is entered under and looked for: its hash, with a tag that is not 0. */
+    /** Returns a key's mark: its hash, with a tag that is never 0. */
     static long mark(long key) {
         return SegmentKeys.hash(key) | 1L << TAG;
     }
 
-    /** The mark that another one and a key lead to. */
+    /** Combines a mark and a key into the next mark. */
     static long mark(long from, long key) {
         long h = (from ^ key) * SPREAD;
         return h ^ h >>> 32 | 1L << TAG;
     }
 
-    /** Whether there are so few entries that most of them stay in the caches near the processor. */
+    /** Returns whether the table mostly fits into the CPU caches. */
     boolean small() {
         return parts.length == 1;
     }
 
-    /** The part that holds what has this mark. */
+    /** Returns the part for a mark. */
     long[] part(long mark) {
         return part(parts, mark);
     }
 
-    /** All parts. */
     long[][] parts() {
         return parts;
     }
 
-    /** The parts of the filter; none if there is none now. See {@link SlotFilter#parts}. */
+    /** Returns the {@linkplain SlotFilter#parts parts of the filter}. */
     byte[][] filters() {
         return filter.parts();
     }
 
-    /** The one of all parts that holds what has this mark. */
+    /** Returns the part for a mark. */
     static long[] part(long[][] parts, long mark) {
         int p = parts.length == 1 ? 0 : (int) mark & parts.length - 1;
         return (long[]) PART.getAcquire(parts, p);
     }
 
-    /** Where what has this mark begins to stand in a part; its low bits tell the part. */
+    /** Returns a mark's home slot in its part. */
     static int place(long[] part, long mark) {
         return place(part.length, mark);
     }
@@ -129,7 +126,7 @@ final class SlotTable {
         return (int) ((mark & 0xFFFFFFFFL) * slots >>> 32);
     }
 
-    /** The place after another; after the last one comes the first. */
+    /** Returns the next index, wrapping around. */
     static int next(long[] part, int place) {
         return place + 1 == part.length ? 0 : place + 1;
     }
@@ -143,8 +140,8 @@ final class SlotTable {
     }
 
     /**
-     * The first of two slots if it has the mark's tag, else the second one: one or the other it
-     * mostly is, and there is no jump that could not be foreseen.
+     * Returns the home slot if its tag matches, else the next slot. One of them is usually right,
+     * and the choice needs no branch.
      */
     static long either(long[] part, long mark) {
         int place = place(part, mark);
@@ -154,10 +151,9 @@ final class SlotTable {
     }
 
     /**
-     * The same, but an empty one instead of a second one that has no entry with that place; and
-     * anything, from where it takes no time, if there is no such entry at all.
+     * Returns the home slot or the next, or an empty slot if the reach rules out the next.
      *
-     * @param likely 1 if there may be such an entry, or 0
+     * @param likely 1 if the entry may exist; with 0, an arbitrary cached slot is read
      */
     static long either(long[] part, long mark, int likely) {
         int place = place(part, mark) & -likely;
@@ -167,12 +163,12 @@ final class SlotTable {
         return first ^ (first ^ second & further) & different(first, mark);
     }
 
-    /** All bits if a slot does not have the mark's tag, else none. */
+    /** Returns all ones if the tags differ, else 0. */
     private static long different(long slot, long mark) {
         return -((slot ^ mark) >>> TAG) >> 63;
     }
 
-    /** The first slot with the mark's tag, or an empty one. */
+    /** Returns the first slot with the mark's tag, or an empty slot. */
     static long first(long[] part, long mark) {
         int place = place(part, mark);
         long slot = slot(part, place);
@@ -187,9 +183,9 @@ final class SlotTable {
         return slot;
     }
 
-    /** A slot that stands for an id beside a table. */
-    static long slot(int id, int note) {
-        return (long) note << NOTE | id;
+    /** Encodes a slot for an id outside the table. */
+    static long slot(int id, int hint) {
+        return (long) hint << HINT | id;
     }
 
     private static int reach(long slot) {
@@ -200,11 +196,11 @@ final class SlotTable {
         return (int) slot & IDS - 1;
     }
 
-    static int note(long slot) {
-        return (int) (slot >>> NOTE) & (1 << NOTE_BITS) - 1;
+    static int hint(long slot) {
+        return (int) (slot >>> HINT) & (1 << HINT_BITS) - 1;
     }
 
-    /** Whether other slots may have the same tag. */
+    /** Returns whether other slots may have the same tag. */
     static boolean alike(long slot) {
         return (slot & ALIKE) != 0;
     }
@@ -213,13 +209,13 @@ final class SlotTable {
         return (slot ^ mark) >>> TAG == 0;
     }
 
-    /** Whether a slot has the mark's tag, and no other that may be met has. */
+    /** Returns whether a slot is the only one with the mark's tag in its probe sequence. */
     static boolean certain(long slot, long mark) {
         return ((slot ^ mark) >>> TAG | slot & ALIKE) == 0;
     }
 
-    /** Enters an id under a mark, where it must not stand yet. */
-    void add(long mark, int id, int note) {
+    /** Adds an id that is not yet under this mark. */
+    void add(long mark, int id, int hint) {
         int p = index(mark);
         long[] part = parts[p];
         if ((used[p] + 1) * 8L > part.length * (filter.exists() ? 5L : 7L)) {
@@ -231,7 +227,7 @@ final class SlotTable {
                 part = rebuild(p, live[p] + 1);
             }
         }
-        long word = word(mark, id, note) | markAlike(part, mark);
+        long word = word(mark, id, hint) | markAlike(part, mark);
         int at = free(part, mark);
         if (part[at] == EMPTY) {
             used[p]++;
@@ -246,7 +242,7 @@ final class SlotTable {
         put(part, mark, at, word);
     }
 
-    /** Writes an entry; before that, how far it is from its place. */
+    /** Extends the home slot's reach, then writes the entry. */
     private static void put(long[] part, long mark, int at, long word) {
         int place = place(part, mark);
         int distance = at - place + (at < place ? part.length : 0);
@@ -261,7 +257,7 @@ final class SlotTable {
         }
     }
 
-    /** Finds out whether a slot has that tag already, and tells it that it will not be alone. */
+    /** Flags the slots with the same tag; returns the flag if there are any. */
     private static long markAlike(long[] part, long mark) {
         long alike = 0;
         for (int at = place(part, mark); part[at] != EMPTY; at = next(part, at)) {
@@ -273,28 +269,28 @@ final class SlotTable {
         return alike;
     }
 
-    /** Puts another id in the place of one. */
-    void replace(long mark, int before, int after, int note) {
+    /** Replaces an id. */
+    void replace(long mark, int before, int after, int hint) {
         long[] part = parts[index(mark)];
         int at = find(part, mark, before);
-        SLOT.setRelease(part, at, word(mark, after, note) | part[at] & (ALIKE | REACHES));
+        SLOT.setRelease(part, at, word(mark, after, hint) | part[at] & (ALIKE | REACHES));
     }
 
-    /** Whether an id stands there. */
+    /** Returns whether an id is present. */
     boolean holds(long mark, int id) {
         return find(parts[index(mark)], mark, id) >= 0;
     }
 
-    /** Notes something else about an id, if it stands there. */
-    void note(long mark, int id, int note) {
+    /** Updates an id's hint, if the id is present. */
+    void hint(long mark, int id, int hint) {
         long[] part = parts[index(mark)];
         int at = find(part, mark, id);
         if (at >= 0) {
-            SLOT.setRelease(part, at, word(mark, id, note) | part[at] & (ALIKE | REACHES));
+            SLOT.setRelease(part, at, word(mark, id, hint) | part[at] & (ALIKE | REACHES));
         }
     }
 
-    /** Takes an id out, if it stands there. */
+    /** Removes an id, if present. */
     void remove(long mark, int id) {
         int p = index(mark);
         long[] part = parts[p];
@@ -307,13 +303,13 @@ final class SlotTable {
             refilter();
         }
         if (part[next(part, at)] == EMPTY) {
-            // Nothing follows, so the chain may end here, and before it what has gone.
-            for (int i = at; (part[i] & ~REACHES) == GONE || i == at; i = previous(part, i)) {
+            // The probe sequence ends here, so the tombstones before this slot can go too.
+            for (int i = at; (part[i] & ~REACHES) == TOMBSTONE || i == at; i = previous(part, i)) {
                 SLOT.setRelease(part, i, EMPTY);
                 used[p]--;
             }
         } else {
-            SLOT.setRelease(part, at, GONE | part[at] & REACHES);
+            SLOT.setRelease(part, at, TOMBSTONE | part[at] & REACHES);
         }
         if (filter.exists()) {
             filter.remove(p, mark, part);
@@ -330,8 +326,8 @@ final class SlotTable {
         return (int) mark & parts.length - 1;
     }
 
-    private static long word(long mark, int id, int note) {
-        return mark >>> TAG << TAG | (long) note << NOTE | id;
+    private static long word(long mark, int id, int hint) {
+        return mark >>> TAG << TAG | (long) hint << HINT | id;
     }
 
     private static int free(long[] part, long mark) {
@@ -353,22 +349,22 @@ final class SlotTable {
         return -1;
     }
 
-    /** Gives a part as many slots as suit a number of entries. */
+    /** Resizes a part for a number of entries. */
     private long[] rebuild(int p, int entries) {
         long[] next = slots(entries);
-        byte[] noted = new byte[filter.exists() ? next.length : 0];
+        byte[] hinted = new byte[filter.exists() ? next.length : 0];
         for (long slot : parts[p]) {
             if (id(slot) != 0) {
                 long mark = hashes.applyAsLong(id(slot));
                 copy(slot, mark, next);
                 if (filter.exists()) {
-                    SlotFilter.add(noted, mark);
+                    SlotFilter.add(hinted, mark);
                 }
             }
         }
         used[p] = live[p];
         if (filter.exists()) {
-            filter.replace(p, noted);
+            filter.replace(p, hinted);
         }
         PART.setRelease(parts, p, next);
         return next;
@@ -401,7 +397,7 @@ final class SlotTable {
         }
     }
 
-    /** Makes the filter anew, if there is to be one. */
+    /** Rebuilds the filter, if this table uses one. */
     private void refilter() {
         if (filtered) {
             byte[][] filters = new byte[parts.length][];
@@ -435,8 +431,8 @@ final class SlotTable {
     }
 
     /**
-     * Where there is a filter, half of the slots are taken, so that chains are short; else three of
-     * four: what counts then is that more of the table is in the caches.
+     * Allocates a part. The load is 1/2 with a filter, for short probes, and 3/4 without, to keep
+     * more of a large table cached.
      */
     private long[] slots(int entries) {
         long slots = filter.exists() ? entries * 2L : entries * 4L / 3;

@@ -9,18 +9,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One match: the nodes that are found, and what is filed there, collected before any foreign code
- * sees it.
+ * The reusable state of one match. It collects all values before any sink sees them.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class TableReader {
 
-    private static final int KEPT = 1 << 12;
+    private static final int MAX_RETAINED = 1 << 12;
 
     private final Tree tree;
     private final TreeSearch walk;
-    private final EpochReclaimer grace;
+    private final EpochReclaimer epochs;
     private final EpochReclaimer.Announcement announcement;
     private final @Nullable WeakReference<Thread> owner;
 
@@ -32,31 +31,35 @@ final class TableReader {
     private boolean once;
 
     /**
-     * @param owner the only thread that may use it; none if any may that has taken it
+     * Creates a reader.
+     *
+     * @param owner the only thread that may use it; null for a shared reader
      */
     TableReader(Tree tree, @Nullable Thread owner) {
         this.tree = tree;
         this.walk = new TreeSearch(tree);
-        this.grace = tree.grace;
-        this.announcement = grace.join();
+        this.epochs = tree.epochs;
+        this.announcement = epochs.join();
         this.owner = owner == null ? null : new WeakReference<>(owner);
     }
 
-    /** Lets it be forgotten after this match. */
+    /** Makes this reader unregister after one match. */
     TableReader once() {
         once = true;
         return this;
     }
 
-    /** Whether it belongs to a thread; with none, whether its owner is no more. */
+    /**
+     * Returns whether a thread owns this reader; for null, whether the owner was garbage-collected.
+     */
     boolean belongsTo(@Nullable Thread thread) {
         return owner != null && owner.refersTo(thread);
     }
 
-    /** Takes it, unless somebody else has, or its owner is at a match already. */
+    /** Claims this reader; returns false if it is in use. */
     boolean begin() {
         if (owner == null) {
-            return grace.enter(announcement);
+            return epochs.enter(announcement);
         }
         if (busy) {
             return false;
@@ -65,7 +68,7 @@ final class TableReader {
         return true;
     }
 
-    /** Shows a sink the values that match a topic. */
+    /** Passes the values that match a topic to a sink. */
     @SuppressWarnings("unchecked")
     <V> void values(TopicName topic, Consumer<? super V> sink) {
         Object only = read(topic);
@@ -77,17 +80,17 @@ final class TableReader {
         }
     }
 
-    /** How many patterns match a topic. */
+    /** Returns the number of patterns that match a topic. */
     int patterns(TopicName topic) {
         if (owner != null) {
-            long begun = grace.epoch();
+            long begun = epochs.epoch();
             try {
                 int found = walk.find(topic);
-                if (grace.spared(begun)) {
+                if (epochs.validate(begun)) {
                     return found;
                 }
             } catch (RuntimeException e) {
-                if (grace.spared(begun)) {
+                if (epochs.validate(begun)) {
                     throw e;
                 }
             }
@@ -97,20 +100,18 @@ final class TableReader {
     }
 
     /*
-     * The owner of a lookup reads at first as if nothing were reclaimed meanwhile: what it read, it
-     * could not trust otherwise, and reads again, announced. So mostly it writes nothing that others
-     * look at, and waits for nothing.
+     * An owner first reads optimistically, and repeats the read with an announcement only if nodes may have been reclaimed meanwhile. So it usually writes no shared memory.
      */
     private @Nullable Object read(TopicName topic) {
         if (owner != null) {
-            long begun = grace.epoch();
+            long begun = epochs.epoch();
             try {
                 Object only = find(topic);
-                if (grace.spared(begun)) {
+                if (epochs.validate(begun)) {
                     return only;
                 }
             } catch (RuntimeException e) {
-                if (grace.spared(begun)) {
+                if (epochs.validate(begun)) {
                     throw e;
                 }
             }
@@ -123,16 +124,14 @@ final class TableReader {
     }
 
     /**
-     * Reads what matches a topic as the tree is now.
-     *
-     * @return the value, if there is only one, and only values are asked for; else they are kept
+     * Searches the tree. Returns the value if there is exactly one; otherwise collects the values.
      */
     private @Nullable Object find(TopicName topic) {
         int nodes = walk.find(topic);
         if (nodes == 1) {
-            Object filed = tree.nodes.filed(walk.found(0));
-            if (!(filed instanceof ValueSet)) {
-                return filed;
+            Object stored = tree.nodes.stored(walk.found(0));
+            if (!(stored instanceof ValueSet)) {
+                return stored;
             }
         }
         for (int i = 0; i < nodes; i++) {
@@ -141,7 +140,7 @@ final class TableReader {
         return null;
     }
 
-    /** Forgets what was read, and can be used for another match. */
+    /** Clears the results and frees this reader for the next match. */
     void close() {
         forget();
         walk.trim();
@@ -159,17 +158,17 @@ final class TableReader {
     }
 
     private void announce() {
-        grace.announce(announcement);
+        epochs.announce(announcement);
         announced = true;
     }
 
-    /** Is not used any more. */
+    /** Unregisters this reader. */
     void leave() {
-        grace.leave(announcement);
+        epochs.leave(announcement);
     }
 
     private void forget() {
-        if (count > KEPT) {
+        if (count > MAX_RETAINED) {
             values = new Object[16];
         } else if (count > 0) {
             Arrays.fill(values, 0, count, null);
@@ -178,12 +177,12 @@ final class TableReader {
     }
 
     private void collect(int node) {
-        Object filed = tree.nodes.filed(node);
-        if (filed == null) {
+        Object stored = tree.nodes.stored(node);
+        if (stored == null) {
             return;
         }
         int from = count;
-        if (filed instanceof ValueSet members) {
+        if (stored instanceof ValueSet members) {
             int removals = members.removals();
             @Nullable Object[] cells = members.cells();
             for (int i = 0; i < cells.length; i++) {
@@ -193,14 +192,14 @@ final class TableReader {
                 }
             }
             if (members.removals() != removals) {
-                removeDoubles(from);
+                removeDuplicates(from);
             }
         } else {
-            put(filed);
+            put(stored);
         }
     }
 
-    private void removeDoubles(int from) {
+    private void removeDuplicates(int from) {
         Set<Object> known = new HashSet<>();
         int kept = from;
         for (int i = from; i < count; i++) {

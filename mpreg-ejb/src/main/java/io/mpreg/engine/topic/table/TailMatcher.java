@@ -3,28 +3,26 @@ package io.mpreg.engine.topic.table;
 import io.mpreg.engine.topic.TopicName;
 
 /**
- * Tells whether the tails of leaves match the rest of a topic.
+ * Matches the tails of leaves against the rest of a topic.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class TailMatcher {
 
     private static final int HASHED = Integer.numberOfTrailingZeros(NodeSlab.HASHED);
 
     private final SegmentTable segments;
-    private final int[] candidates = new int[NodeSlab.LARGEST_BUNCH];
+    private final int[] candidates = new int[NodeSlab.MAX_GROUP];
 
     TailMatcher(Tree tree) {
         this.segments = tree.segments;
     }
 
     /**
-     * Looks, without jumps that could not be foreseen, which of some leaves with narrow records may
-     * match what follows in a topic.
+     * Selects, without unpredictable branches, the narrow leaves that may match.
      *
-     * @param chunk the chunk that holds the leaves
-     * @param at the first segment of the topic that follows
-     * @return how many; see {@link #candidate}
+     * @param at the first unconsumed segment of the topic
+     * @return the number of {@linkplain #candidate candidates}
      */
     int sift(int[] chunk, int first, int count, TopicName topic, int at) {
         if (count == 1) {
@@ -53,25 +51,23 @@ final class TailMatcher {
         return n;
     }
 
-    /** A leaf that may match. */
     int candidate(int index) {
         return candidates[index];
     }
 
-    /** Whether there is a '#' in the tail of a leaf in that chunk. */
+    /** Returns whether a leaf's tail contains '#'. */
     static boolean hasHash(int[] chunk, int leaf) {
         return (chunk[NodeSlab.base(leaf)] & NodeSlab.HASHED) != 0;
     }
 
     /**
-     * Whether the pattern in a narrow record matches a topic, and the leaf is where it was met; no
-     * '#' leads there.
+     * Returns whether a narrow leaf's pattern matches both the topic and the path that led to it.
+     * That path has no '#'.
      *
-     * @param chunk the chunk that holds the leaf
-     * @param parent the node on the way before it, so that an edge is not followed that is kept for
-     *     readers at a former node of the same path; 0 if there are no such edges
-     * @param taken how many segments of the topic have been taken on the way to it
-     * @param stars which of them by a '*', as bits; the lowest first
+     * @param parent the preceding node, which rules out stale edges of a replaced node; 0 if none
+     *     can exist
+     * @param taken the number of consumed segments
+     * @param stars the segments consumed by '*' as bits, the first lowest
      */
     boolean matchWhole(int[] chunk, int leaf, int parent, TopicName topic, int taken, int stars) {
         int base = NodeSlab.base(leaf);
@@ -98,7 +94,7 @@ final class TailMatcher {
                 && (topic.isPlain() || areSame(chunk, base, 1, 0, length, topic, 0));
     }
 
-    /** The same if there is a '#' in the tail; mostly one, at the end. */
+    /** Matches a narrow leaf whose tail contains '#', usually once at the end. */
     private boolean matchWholeHashed(
             int[] chunk, int base, int rest, TopicName topic, int taken, int stars) {
         int length = taken + rest;
@@ -124,13 +120,15 @@ final class TailMatcher {
                 && (plain == length - 1 || matchHashed(chunk, base, 1, rest, topic, taken, false));
     }
 
-    /** Whether a narrow record holds no more than so many segments. */
+    /** Returns whether a narrow record has at most this many segments. */
     private static boolean isAsLong(int[] chunk, int base, int length) {
         return length == NodeSlab.WHOLE
                 || length < NodeSlab.WHOLE && NodeSlab.whole(chunk, base, length) == 0;
     }
 
-    /* Asks for the key only, so that there is little code in many places. */
+    /*
+     * Compares only the key, which keeps the often inlined code small.
+     */
     private static boolean isAt(
             long[][] keys, int[] chunk, int base, int index, TopicName topic, int mayBe) {
         int segment = NodeSlab.whole(chunk, base, index);
@@ -150,10 +148,9 @@ final class TailMatcher {
     }
 
     /**
-     * Whether the tail of a leaf matches what follows in a topic.
+     * Returns whether a leaf's tail matches the rest of a topic.
      *
-     * @param chunk the chunk that holds the leaf
-     * @param at the first segment of the topic that follows
+     * @param at the first unconsumed segment of the topic
      * @param afterHash whether a '#' precedes the tail
      */
     boolean match(int[] chunk, int leaf, TopicName topic, int at, boolean afterHash) {
@@ -168,7 +165,7 @@ final class TailMatcher {
         return topic.segments() - at == rest && areSame(chunk, base, narrow, from, rest, topic, at);
     }
 
-    /** Whether some segments of a leaf are those of a topic. */
+    /** Compares a range of a leaf's segments with a topic's. */
     private boolean areSame(
             int[] chunk, int base, int narrow, int from, int count, TopicName topic, int at) {
         for (int i = 0; i < count; i++) {

@@ -6,44 +6,42 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree of segments behind a table: nodes, the edges between them, the segments' numbers, and
- * the keeper of what has been taken out.
+ * The trie behind a table: nodes, edges, segment ids and their reclamation.
  *
- * <p><b>Threads.</b> Changed by {@link TreeEditor}, one thread at a time; read by any number of
- * {@link TreeSearch}s.
+ * <p><b>Threads.</b> One {@link TreeEditor} changes it while any number of searches read it.
  */
 final class Tree {
 
     static final int ROOT = 1;
 
-    /** Where an edge leads to: the first of some leaves. The others have the next ids. */
+    /** Flag of a reference to the first of a group of leaves with consecutive ids. */
     static final int LEAF = 1 << 26;
 
     static final int NODE = LEAF - 1;
 
-    /** In a reference to leaves that is not in a slot: how many there are, less one. */
+    /** The offset of the leaf count minus one, in a reference outside a slot. */
     private static final int MORE = 28;
 
-    /** What is retired: an id, how many there are less one, and whether it is one of these. */
+    /** A retired item is an id, a count minus one, and these flags. */
     private static final int PURGE = 1;
 
     private static final int SEGMENT = 2;
     private static final int SEVERAL = 2;
     private static final int ID = 5;
 
-    /** With so many children a node's mask is made anew when one goes. */
+    /** Up to this many children, a removal recomputes the node's mask. */
     private static final int FEW = 8;
 
     final NodeSlab nodes = new NodeSlab();
     final SegmentTable segments = new SegmentTable();
     final SlotTable edges = new SlotTable(this::edgeTo, true);
-    final EpochReclaimer grace = new EpochReclaimer(this::reclaim);
+    final EpochReclaimer epochs = new EpochReclaimer(this::reclaim);
     final LevelCompression levels = new LevelCompression();
 
-    /** Odd while a change is under way. */
+    /** Odd during a change. */
     private volatile int version;
 
-    /** Nodes that nothing leads to any more and that are not reclaimed yet. */
+    /** Unlinked nodes that are not reclaimed yet. */
     private final BitSet retired = new BitSet();
 
     Tree() {
@@ -51,14 +49,14 @@ final class Tree {
     }
 
     /**
-     * The mark of the edge from an inner node along a segment of that key: it depends on the way
-     * from the root only, so a match knows it before it knows the nodes.
+     * Returns the mark of an edge. It depends only on the path from the root, so a search can
+     * compute it before it knows the nodes.
      */
     private long edge(int node, long key) {
         return SlotTable.mark(nodes.mark(node), key);
     }
 
-    /** The mark of the edge that leads to a node. */
+    /** Returns the mark of the edge to a node. */
     private long edgeTo(int reference) {
         int node = reference & NODE;
         if (!isLeaf(reference)) {
@@ -67,7 +65,7 @@ final class Tree {
         return edge(nodes.parent(node), segments.key(nodes.segment(node)));
     }
 
-    /** A reference to leaves side by side. */
+    /** Encodes a reference to adjacent leaves. */
     static int leaves(int first, int count) {
         return first | LEAF | count - 1 << MORE;
     }
@@ -76,12 +74,12 @@ final class Tree {
         return (reference & LEAF) != 0;
     }
 
-    /** How many nodes a reference stands for. */
+    /** Returns the number of nodes in a reference. */
     static int count(int reference) {
         return (reference >>> MORE) + 1;
     }
 
-    /** The child of a node, or the leaves there, as a reference; or 0. */
+    /** Returns a reference to the child node or leaves, or 0. */
     int child(int node, int segment) {
         long mark = edge(node, segments.key(segment));
         long[] part = edges.part(mark);
@@ -92,16 +90,16 @@ final class Tree {
             }
             int id = SlotTable.id(slot);
             if (SlotTable.tagged(slot, mark) && leads(node, segment, id & NODE)) {
-                return isLeaf(id) ? leaves(id & NODE, EdgeHints.leaves(SlotTable.note(slot))) : id;
+                return isLeaf(id) ? leaves(id & NODE, EdgeHints.leaves(SlotTable.hint(slot))) : id;
             }
         }
     }
 
     /**
-     * Whether a way without '#' leads from the root to a node, or to the edge that a leaf is at.
+     * Returns whether a path without '#' leads from the root to a node, or to a leaf's edge.
      *
-     * @param taken how many segments of the topic have been taken on it
-     * @param stars which of them by a '*', as bits; the lowest first
+     * @param taken the number of consumed segments
+     * @param stars the segments consumed by '*' as bits, the first lowest
      */
     boolean leads(TopicName topic, int taken, int stars, int node) {
         int at = node;
@@ -128,14 +126,12 @@ final class Tree {
         return nodes.parent(child) == node && nodes.segment(child) == segment;
     }
 
-    /** An inner node that nothing leads to yet. */
+    /** Creates an unlinked inner node. */
     int inner(int parent, int segment) {
         return nodes.inner(parent, segment, edge(parent, segments.key(segment)));
     }
 
-    /**
-     * The shape of the edge to an inner node, if it is one of the {@link LevelCompression}; else 0.
-     */
+    /** Returns the {@linkplain LevelCompression shape} of the edge to an inner node, or 0. */
     private int shape(int node) {
         if (node == ROOT) {
             return LevelCompression.ROOT;
@@ -146,7 +142,7 @@ final class Tree {
         return near ? LevelCompression.shape(shape(parent), nodes.segment(node)) : 0;
     }
 
-    /** Whether a match may begin below a node. */
+    /** Returns whether a search may start below a node. */
     boolean isPassed(int node) {
         return LevelCompression.isPassed(shape(node));
     }
@@ -155,15 +151,15 @@ final class Tree {
         return isLeaf(reference) || EdgeHints.stops(nodes.mask(reference & NODE));
     }
 
-    /** Makes an edge to what nothing leads to yet. */
+    /** Adds an edge to an unlinked child. */
     void link(int node, int segment, int child) {
         levels.link(LevelCompression.shape(shape(node), segment), stops(child));
         nodes.position(child & NODE, nodes.children(node).add(child));
-        edges.add(edge(node, segments.key(segment)), child & SlotTable.IDS - 1, note(child));
+        edges.add(edge(node, segments.key(segment)), child & SlotTable.IDS - 1, hint(child));
         mask(node, nodes.mask(node) | bit(segment));
     }
 
-    /** Lets an edge lead to something else. */
+    /** Changes the target of an edge. */
     void relink(int node, int segment, int before, int after) {
         int position = nodes.position(before & NODE);
         nodes.position(after & NODE, position);
@@ -178,13 +174,13 @@ final class Tree {
                 edge(node, segments.key(segment)),
                 before & SlotTable.IDS - 1,
                 after & SlotTable.IDS - 1,
-                note(after));
+                hint(after));
         if (stopped && !stops) {
             levels.pass(shape);
         }
     }
 
-    /** Takes an edge away. */
+    /** Removes an edge. */
     void unlink(int node, int segment, int child) {
         edges.remove(edge(node, segments.key(segment)), child & SlotTable.IDS - 1);
         levels.unlink(LevelCompression.shape(shape(node), segment), stops(child));
@@ -205,7 +201,7 @@ final class Tree {
     private void unmark(int node, int segment, Children children) {
         int mask = nodes.mask(node);
         if (children.count() <= FEW) {
-            mask &= EdgeHints.FILED | EdgeHints.ENDLESS;
+            mask &= EdgeHints.TERMINAL | EdgeHints.TRAILING_HASH;
             for (int i = 0; i < children.count(); i++) {
                 mask |= bit(nodes.segment(children.get(i) & NODE));
             }
@@ -215,7 +211,7 @@ final class Tree {
         }
     }
 
-    /** Says something else about an inner node, also where an edge leads to it. */
+    /** Updates an inner node's mask and the hint in its edge. */
     void mask(int node, int mask) {
         int before = nodes.mask(node);
         if (mask == before) {
@@ -227,7 +223,7 @@ final class Tree {
         }
         nodes.set(node, NodeSlab.MASK, mask);
         if (node != ROOT) {
-            edges.note(edgeTo(node), node, mask);
+            edges.hint(edgeTo(node), node, mask);
         }
         if (turns && EdgeHints.stops(before)) {
             levels.pass(shape(node));
@@ -238,31 +234,27 @@ final class Tree {
         return node == ROOT || edges.holds(edgeTo(node), node);
     }
 
-    private int note(int reference) {
+    private int hint(int reference) {
         int node = reference & NODE;
         if (!isLeaf(reference)) {
             return nodes.mask(node);
         }
         int count = count(reference);
-        int note = EdgeHints.several(count);
+        int hint = EdgeHints.several(count);
         for (int i = 0; i < count; i++) {
             int head = nodes.get(node + i, NodeSlab.HEAD);
             int rest = NodeSlab.tail(head);
             long first = rest == 0 ? 0 : segments.key(nodes.tail(node + i, 0));
             boolean hashed = (head & NodeSlab.HASHED) != 0;
-            note |=
+            hint |=
                     count == 1
                             ? EdgeHints.leaf(rest, hashed, first)
                             : EdgeHints.among(rest, hashed, first);
         }
-        return note;
+        return hint;
     }
 
-    /**
-     * The segments of the pattern that has an end.
-     *
-     * @return how many there are
-     */
+    /** Copies the segments of an end's pattern and returns their number. */
     int path(int end, int[] into) {
         int node = PatternEnds.node(end);
         int depth = 0;
@@ -274,27 +266,31 @@ final class Tree {
             into[i] = into[j];
             into[j] = segment;
         }
-        if (PatternEnds.isEndless(end)) {
+        if (PatternEnds.isTrailingHash(end)) {
             into[depth] = SegmentTable.HASH;
             return depth + 1;
         }
         return nodes.isLeaf(node) ? depth + nodes.tail(node, into, depth) : depth;
     }
 
-    /** Whether some pattern has that end. */
+    /** Returns whether a pattern ends at this end. */
     boolean ends(int end) {
         int node = PatternEnds.node(end);
         if (!nodes.exists(node) || retired.get(node)) {
             return false;
         }
         if (nodes.isLeaf(node)) {
-            return !PatternEnds.isEndless(end);
+            return !PatternEnds.isTrailingHash(end);
         }
         int info = nodes.get(node, NodeSlab.INFO);
-        return (info & (PatternEnds.isEndless(end) ? NodeSlab.ENDLESS : NodeSlab.FILED)) != 0;
+        return (info
+                        & (PatternEnds.isTrailingHash(end)
+                                ? NodeSlab.TRAILING_HASH
+                                : NodeSlab.TERMINAL))
+                != 0;
     }
 
-    /** Whether most of it is in the caches near the processor. */
+    /** Returns whether the tree mostly fits into the CPU caches. */
     boolean small() {
         return edges.small();
     }
@@ -303,18 +299,18 @@ final class Tree {
         return version;
     }
 
-    /** Says that a change begins. */
+    /** Starts a change. */
     void begin() {
         version++;
     }
 
-    /** Says that the change is complete. */
+    /** Completes a change. */
     void end() {
         levels.rest();
         version++;
     }
 
-    /** Lets go of what nothing leads to. */
+    /** Retires unlinked nodes. */
     void retire(int reference, boolean withEdge) {
         int node = reference & NODE;
         int count = count(reference);
@@ -322,13 +318,13 @@ final class Tree {
         if (withEdge && isPassed(nodes.parent(node))) {
             levels.keep();
         }
-        grace.retire(node << ID | count - 1 << SEVERAL | (withEdge ? PURGE : 0));
+        epochs.retire(node << ID | count - 1 << SEVERAL | (withEdge ? PURGE : 0));
     }
 
-    /** Uses a segment once less. */
+    /** Drops a reference to a segment. */
     void release(int segment) {
         if (segments.release(segment)) {
-            grace.retire(segment << ID | SEGMENT);
+            epochs.retire(segment << ID | SEGMENT);
         }
     }
 
@@ -339,16 +335,16 @@ final class Tree {
             return;
         }
         if ((what & PURGE) != 0) {
-            // Its parent went with it, so the edge stayed for those who were on their way here.
+            // The parent was retired too, so the edge stayed for running searches.
             boolean leaf = nodes.isLeaf(id);
             edges.remove(edgeTo(leaf ? id | LEAF : id), leaf ? id | LEAF : id);
             int parent = nodes.parent(id);
             levels.unlink(LevelCompression.shape(shape(parent), nodes.segment(id)), true);
             if (isPassed(parent)) {
-                levels.letGo();
+                levels.releaseKept();
             }
-            // Others may have met it since, looking for an edge with the same tag.
-            grace.keep(what & ~PURGE);
+            // Later searches may have reached the node through a tag collision.
+            epochs.keep(what & ~PURGE);
             return;
         }
         int count = (what >>> SEVERAL & 7) + 1;
@@ -356,8 +352,8 @@ final class Tree {
         nodes.reclaim(id, count);
     }
 
-    /** What is filed at a node as something that can be compared. */
-    static boolean holds(@Nullable Object filed, Object value) {
-        return filed instanceof ValueSet members ? members.contains(value) : value.equals(filed);
+    /** Returns whether the content of an end includes a value. */
+    static boolean holds(@Nullable Object stored, Object value) {
+        return stored instanceof ValueSet members ? members.contains(value) : value.equals(stored);
     }
 }

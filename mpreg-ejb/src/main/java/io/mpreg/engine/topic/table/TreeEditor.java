@@ -4,19 +4,18 @@ import io.mpreg.wire.name.TopicGrammar;
 import java.util.Arrays;
 
 /**
- * Changes the tree.
+ * Adds patterns to the tree and removes them.
  *
- * <p>The shape of the tree depends on the set of patterns alone, not on how it came about: where no
- * more than {@link NodeSlab#LARGEST_BUNCH} patterns go through there is a leaf for each, side by
- * side, with the rest of it as its tail, unless the rest of one is too long for a tail. What
- * readers may be looking at is never rewritten: leaves that become more or fewer, or an inner node,
- * are new nodes that take the place of the others with one store.
+ * <p>The tree's shape depends only on the set of patterns. Up to {@link NodeSlab#MAX_GROUP}
+ * patterns with a common prefix become adjacent leaves that hold their remaining segments as tails,
+ * unless a tail would be too long. Visible nodes are never rewritten: new nodes replace them with a
+ * single store.
  *
- * <p><b>Threads.</b> One at a time.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class TreeEditor {
 
-    /** What a change did. */
+    /** The effect of a change. */
     enum Change {
         NOTHING,
         VALUE,
@@ -25,9 +24,9 @@ final class TreeEditor {
 
     private final Tree tree;
     private final NodeSlab nodes;
-    private final LeafGroup bunch;
+    private final LeafGroup group;
     private final int[] path = new int[TopicGrammar.MAX_SEGMENTS];
-    private final int[] tail = new int[NodeSlab.LONGEST_TAIL + 1];
+    private final int[] tail = new int[NodeSlab.MAX_TAIL + 1];
     private int length;
 
     /** The inner nodes that the path goes through, and where it ends. */
@@ -41,10 +40,10 @@ final class TreeEditor {
     TreeEditor(Tree tree) {
         this.tree = tree;
         this.nodes = tree.nodes;
-        this.bunch = new LeafGroup(tree);
+        this.group = new LeafGroup(tree);
     }
 
-    /** How many nodes lead to patterns, the root included. */
+    /** Returns the number of linked nodes, including the root. */
     int live() {
         return live;
     }
@@ -78,18 +77,18 @@ final class TreeEditor {
 
     private Change delete(String pattern, Object value) {
         length = tree.segments.find(pattern, path);
-        Object there = find() ? nodes.filed(found) : null;
+        Object there = find() ? nodes.stored(found) : null;
         if (there == null || !Tree.holds(there, value)) {
             return Change.NOTHING;
         }
         if (there instanceof ValueSet members) {
             members.remove(value);
             if (members.size() == 1) {
-                nodes.file(found, members.any());
+                nodes.store(found, members.any());
             }
             return Change.VALUE;
         }
-        // The segments' numbers must outlive their last edge.
+        // Segment ids must outlive their last edge.
         prune();
         release();
         return Change.PATTERN;
@@ -103,15 +102,12 @@ final class TreeEditor {
 
     // ---- finding
 
-    /**
-     * Goes along the path as far as there are nodes: to an inner node, which may be the last but a
-     * '#', or to leaves.
-     */
+    /** Follows the path as far as nodes exist, stopping at leaves or before a trailing '#'. */
     private void walk() {
         depth = 0;
         way[0] = Tree.ROOT;
         end = Tree.ROOT;
-        while (depth < length && !endless()) {
+        while (depth < length && !trailingHash()) {
             end = path[depth] < 0 ? 0 : tree.child(way[depth], path[depth]);
             if (end == 0 || Tree.isLeaf(end)) {
                 return;
@@ -120,12 +116,12 @@ final class TreeEditor {
         }
     }
 
-    /** Whether nothing but a '#' is left of the path. */
-    private boolean endless() {
+    /** Returns whether only a '#' is left of the path. */
+    private boolean trailingHash() {
         return depth == length - 1 && path[depth] == SegmentTable.HASH;
     }
 
-    /** Whether the pattern is there; its end is in {@code found}. */
+    /** Returns whether the pattern exists, and stores its end in {@code found}. */
     private boolean find() {
         walk();
         if (end == 0) {
@@ -135,11 +131,11 @@ final class TreeEditor {
             found = leaf(end, depth + 1);
             return found != 0;
         }
-        found = endless() ? PatternEnds.endless(end) : end;
+        found = trailingHash() ? PatternEnds.trailingHash(end) : end;
         return tree.ends(found);
     }
 
-    /** The one of some leaves that has the rest of the path as its tail; or 0. */
+    /** Returns the leaf whose tail is the rest of the path, or 0. */
     private int leaf(int leaves, int at) {
         int first = leaves & Tree.NODE;
         for (int i = 0; i < Tree.count(leaves); i++) {
@@ -155,18 +151,18 @@ final class TreeEditor {
 
     private Change insert(Object value) {
         if (find()) {
-            return file(found, value);
+            return store(found, value);
         }
         int rest = length - depth - 1;
         if (end != 0 && Tree.isLeaf(end)) {
             int count = Tree.count(end);
-            if (count == NodeSlab.LARGEST_BUNCH || rest > NodeSlab.LONGEST_TAIL) {
+            if (count == NodeSlab.MAX_GROUP || rest > NodeSlab.MAX_TAIL) {
                 burst(value);
             } else {
                 grow(value);
             }
         } else if (end != 0) {
-            fileFirst(found, value);
+            storeFirst(found, value);
         } else {
             branch(value);
         }
@@ -176,11 +172,11 @@ final class TreeEditor {
         return Change.PATTERN;
     }
 
-    /** Makes what leads along the rest of the path from the last node of the way. */
+    /** Creates the nodes for the rest of the path. */
     private void branch(Object value) {
         int at = depth;
         int last = at;
-        while (length - last - 1 > NodeSlab.LONGEST_TAIL) {
+        while (length - last - 1 > NodeSlab.MAX_TAIL) {
             last++;
         }
         int parent = last == at ? way[at] : 0;
@@ -191,8 +187,8 @@ final class TreeEditor {
             live++;
             parent = between[i];
         }
-        bunch.begin(parent, path[last]);
-        bunch.add(path, last + 1, length, value);
+        group.begin(parent, path[last]);
+        group.add(path, last + 1, length, value);
         int child = written();
         for (int i = between.length - 1; i >= 0; i--) {
             tree.link(between[i], path[at + i + 1], child);
@@ -201,27 +197,27 @@ final class TreeEditor {
         tree.link(way[at], path[at], child);
     }
 
-    /** Puts the rest of the path beside the leaves where it ends. */
+    /** Adds the rest of the path to the leaf group where it ends. */
     private void grow(Object value) {
-        bunch.begin(way[depth], path[depth]);
-        bunch.addAll(end);
-        bunch.add(path, depth + 1, length, value);
+        group.begin(way[depth], path[depth]);
+        group.addAll(end);
+        group.add(path, depth + 1, length, value);
         replace(written());
     }
 
     private int written() {
-        int leaves = bunch.write();
+        int leaves = group.write();
         live += Tree.count(leaves);
         return leaves;
     }
 
-    /** Puts something else where the path ends. */
+    /** Replaces the nodes at the end of the path. */
     private void replace(int after) {
         tree.relink(way[depth], path[depth], end, after);
         drop(end, false);
     }
 
-    /** Makes an inner node of leaves of which there would be too many, and goes on from there. */
+    /** Turns an overflowing leaf group into an inner node and continues there. */
     private void burst(Object value) {
         int before = end;
         int inner = tree.inner(way[depth], path[depth]);
@@ -235,7 +231,7 @@ final class TreeEditor {
             if (rest == 0) {
                 move(first + i, inner);
             } else if (rest == 1 && tail[0] == SegmentTable.HASH) {
-                move(first + i, PatternEnds.endless(inner));
+                move(first + i, PatternEnds.trailingHash(inner));
             } else if (isFirst(first, i, tail[0])) {
                 tree.link(inner, tail[0], gather(inner, first + i, first + count, tail[0]));
             }
@@ -243,11 +239,11 @@ final class TreeEditor {
         int parent = way[depth];
         int segment = path[depth];
         way[++depth] = inner;
-        end = depth < length && !endless() ? tree.child(inner, path[depth]) : inner;
+        end = depth < length && !trailingHash() ? tree.child(inner, path[depth]) : inner;
         if (end == 0) {
             branch(value);
         } else if (end == inner) {
-            fileFirst(endless() ? PatternEnds.endless(inner) : inner, value);
+            storeFirst(trailingHash() ? PatternEnds.trailingHash(inner) : inner, value);
         } else {
             insertBelow(value);
         }
@@ -255,29 +251,29 @@ final class TreeEditor {
         drop(before, false);
     }
 
-    /** Tells those who begin below an inner node that patterns move there, or from there. */
+    /** Warns searches that start below an inner node that its patterns are moving. */
     private void move(int inner) {
         if (tree.isPassed(inner)) {
             tree.levels.move();
         }
     }
 
-    /** Lets the pattern of a leaf end at an inner node that nothing leads to yet. */
+    /** Moves a leaf's pattern to an unlinked inner node. */
     private void move(int leaf, int end) {
-        fileFirst(end, filed(leaf));
+        storeFirst(end, stored(leaf));
     }
 
-    /** Adds to leaves below an inner node that nothing leads to yet. */
+    /** Adds to a leaf group below an unlinked inner node. */
     private void insertBelow(Object value) {
         int count = Tree.count(end);
-        if (count == NodeSlab.LARGEST_BUNCH || length - depth - 1 > NodeSlab.LONGEST_TAIL) {
+        if (count == NodeSlab.MAX_GROUP || length - depth - 1 > NodeSlab.MAX_TAIL) {
             burst(value);
         } else {
             grow(value);
         }
     }
 
-    /** Whether none of the leaves before has that segment first in its tail. */
+    /** Returns whether no earlier leaf's tail starts with a segment. */
     private boolean isFirst(int first, int index, int segment) {
         for (int i = first; i < first + index; i++) {
             if (begins(i, segment)) {
@@ -287,46 +283,56 @@ final class TreeEditor {
         return true;
     }
 
-    /** Whether a leaf's tail begins with a segment, and is not that of an endless one. */
+    /** Returns whether a leaf's tail starts with a segment and is not just a trailing '#'. */
     private boolean begins(int leaf, int segment) {
         int rest = NodeSlab.tail(nodes.get(leaf, NodeSlab.HEAD));
         return rest > (segment == SegmentTable.HASH ? 1 : 0) && nodes.tail(leaf, 0) == segment;
     }
 
-    /** The leaves one step further below, of those whose tails begin with a segment. */
+    /** Moves the leaves whose tails start with a segment one level down. */
     private int gather(int parent, int from, int to, int segment) {
-        bunch.begin(parent, segment);
+        group.begin(parent, segment);
         for (int i = from; i < to; i++) {
             if (begins(i, segment)) {
                 int rest = nodes.tail(i, tail, 0);
-                bunch.move(i, tail, 1, rest);
+                group.move(i, tail, 1, rest);
             }
         }
         return written();
     }
 
-    /** Files the first value at an inner node's end. */
-    private void fileFirst(int end, Object value) {
+    /** Stores the first value at an inner node's end. */
+    private void storeFirst(int end, Object value) {
         int node = PatternEnds.node(end);
-        boolean endless = PatternEnds.isEndless(end);
+        boolean trailingHash = PatternEnds.isTrailingHash(end);
         int info = nodes.get(node, NodeSlab.INFO);
-        nodes.file(end, value);
-        nodes.set(node, NodeSlab.INFO, info | (endless ? NodeSlab.ENDLESS : NodeSlab.FILED));
-        tree.mask(node, nodes.mask(node) | (endless ? EdgeHints.ENDLESS : EdgeHints.FILED));
+        nodes.store(end, value);
+        nodes.set(
+                node,
+                NodeSlab.INFO,
+                info | (trailingHash ? NodeSlab.TRAILING_HASH : NodeSlab.TERMINAL));
+        tree.mask(
+                node,
+                nodes.mask(node) | (trailingHash ? EdgeHints.TRAILING_HASH : EdgeHints.TERMINAL));
     }
 
-    /** Files nothing at an inner node's end any more. */
-    private void fileNone(int end) {
+    /** Clears an inner node's end. */
+    private void storeNone(int end) {
         int node = PatternEnds.node(end);
-        boolean endless = PatternEnds.isEndless(end);
+        boolean trailingHash = PatternEnds.isTrailingHash(end);
         int info = nodes.get(node, NodeSlab.INFO);
-        nodes.set(node, NodeSlab.INFO, info & ~(endless ? NodeSlab.ENDLESS : NodeSlab.FILED));
-        tree.mask(node, nodes.mask(node) & ~(endless ? EdgeHints.ENDLESS : EdgeHints.FILED));
-        nodes.file(end, null);
+        nodes.set(
+                node,
+                NodeSlab.INFO,
+                info & ~(trailingHash ? NodeSlab.TRAILING_HASH : NodeSlab.TERMINAL));
+        tree.mask(
+                node,
+                nodes.mask(node) & ~(trailingHash ? EdgeHints.TRAILING_HASH : EdgeHints.TERMINAL));
+        nodes.store(end, null);
     }
 
-    private Change file(int end, Object value) {
-        Object there = filed(end);
+    private Change store(int end, Object value) {
+        Object there = stored(end);
         if (there instanceof ValueSet members) {
             return members.add(value) ? Change.VALUE : Change.NOTHING;
         }
@@ -336,16 +342,16 @@ final class TreeEditor {
         ValueSet members = new ValueSet();
         members.add(there);
         members.add(value);
-        nodes.file(end, members);
+        nodes.store(end, members);
         return Change.VALUE;
     }
 
-    private Object filed(int end) {
-        Object filed = nodes.filed(end);
-        if (filed == null) {
-            throw new IllegalStateException("nothing is filed at node " + PatternEnds.node(end));
+    private Object stored(int end) {
+        Object stored = nodes.stored(end);
+        if (stored == null) {
+            throw new IllegalStateException("nothing is stored at node " + PatternEnds.node(end));
         }
-        return filed;
+        return stored;
     }
 
     private void patterns(int inner, int more) {
@@ -354,13 +360,13 @@ final class TreeEditor {
 
     // ---- shrinking
 
-    /** Takes out what was found. */
+    /** Removes the pattern that {@link #find} found. */
     private void prune() {
         for (int i = 0; i <= depth; i++) {
             patterns(way[i], -1);
         }
         if (!Tree.isLeaf(end)) {
-            fileNone(found);
+            storeNone(found);
         } else if (Tree.count(end) == 1) {
             tree.unlink(way[depth], path[depth], end);
             drop(end, false);
@@ -370,19 +376,19 @@ final class TreeEditor {
         tidy();
     }
 
-    /** The others of some leaves. */
+    /** Copies a leaf group without one leaf. */
     private int without(int before, int leaf) {
-        bunch.begin(way[depth], path[depth]);
+        group.begin(way[depth], path[depth]);
         int first = before & Tree.NODE;
         for (int i = first; i < first + Tree.count(before); i++) {
             if (i != leaf) {
-                bunch.add(i);
+                group.add(i);
             }
         }
         return written();
     }
 
-    /** Restores the shape along the way upwards after something was lost. */
+    /** Restores the canonical shape along the path after a removal. */
     private void tidy() {
         for (int i = depth; i > 0; i--) {
             int node = way[i];
@@ -390,7 +396,7 @@ final class TreeEditor {
             if (count == 0) {
                 tree.unlink(way[i - 1], path[i - 1], node);
                 drop(node, false);
-            } else if (count <= NodeSlab.LARGEST_BUNCH && areShort(nodes.children(node))) {
+            } else if (count <= NodeSlab.MAX_GROUP && areShort(nodes.children(node))) {
                 merge(way[i - 1], path[i - 1], node);
             } else {
                 return;
@@ -398,7 +404,7 @@ final class TreeEditor {
         }
     }
 
-    /** Whether all children are leaves whose tails can become longer. */
+    /** Returns whether all children are leaves whose tails can grow. */
     private boolean areShort(Children children) {
         for (int i = 0; i < children.count(); i++) {
             int child = children.get(i);
@@ -407,7 +413,7 @@ final class TreeEditor {
             }
             int first = child & Tree.NODE;
             for (int leaf = first; leaf < first + Tree.count(child); leaf++) {
-                if (NodeSlab.tail(nodes.get(leaf, NodeSlab.HEAD)) == NodeSlab.LONGEST_TAIL) {
+                if (NodeSlab.tail(nodes.get(leaf, NodeSlab.HEAD)) == NodeSlab.MAX_TAIL) {
                     return false;
                 }
             }
@@ -415,17 +421,17 @@ final class TreeEditor {
         return true;
     }
 
-    /** Puts leaves in the place of an inner node and its children. */
+    /** Replaces an inner node and its children with leaves. */
     private void merge(int parent, int segment, int node) {
         move(node);
-        bunch.begin(parent, segment);
+        group.begin(parent, segment);
         if (tree.ends(node)) {
-            bunch.move(node, tail, 0, 0);
+            group.move(node, tail, 0, 0);
         }
-        int endless = PatternEnds.endless(node);
-        if (tree.ends(endless)) {
+        int trailingHash = PatternEnds.trailingHash(node);
+        if (tree.ends(trailingHash)) {
             tail[0] = SegmentTable.HASH;
-            bunch.move(endless, tail, 0, 1);
+            group.move(trailingHash, tail, 0, 1);
         }
         Children children = nodes.children(node);
         for (int i = 0; i < children.count(); i++) {
@@ -434,7 +440,7 @@ final class TreeEditor {
             for (int leaf = from; leaf < from + Tree.count(child); leaf++) {
                 tail[0] = nodes.segment(leaf);
                 int rest = 1 + nodes.tail(leaf, tail, 1);
-                bunch.move(leaf, tail, 0, rest);
+                group.move(leaf, tail, 0, rest);
             }
         }
         tree.relink(parent, segment, node, written());
@@ -443,8 +449,6 @@ final class TreeEditor {
         }
         drop(node, false);
     }
-
-    // ---- what others have to know
 
     private void drop(int reference, boolean withEdge) {
         live -= Tree.count(reference);

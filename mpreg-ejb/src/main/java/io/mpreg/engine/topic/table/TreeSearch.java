@@ -7,38 +7,34 @@ import java.util.Arrays;
 /**
  * Finds the {@link PatternEnds ends} of all patterns that match a topic.
  *
- * <pre>
- * The tree is read as a nondeterministic automaton, all of whose states take one segment of the topic
- * at a time (Thompson 1968). A state is an inner node. The child of an edge '#' stays a state for the
- * rest of the topic once it is one. Every node is a state at most once per segment, so the time is
- * bounded by nodes times segments, whatever the patterns are.
+ * <p>The tree is run as a nondeterministic automaton (Thompson 1968) whose states are inner nodes.
+ * The child of a '#' edge stays a state for the rest of the topic. A node is a state at most once
+ * per segment, so the time is bounded by nodes times segments.
  *
- * Edges are looked at in the order in which they are met. The slot of each is read when it is met,
- * and is of use only when its turn comes; leaves are compared at the end. So reads do not wait for
- * each other, and the processor overlaps their cache misses.
- * </pre>
+ * <p>Edges are processed breadth first. Each slot is read when its edge is queued and used later;
+ * leaves are compared last. So the reads are independent and their cache misses overlap.
  *
- * <p><b>Threads.</b> One at a time; makes no garbage once its arrays have grown.
+ * <p><b>Threads.</b> Not thread-safe. Allocates nothing once its arrays have grown.
  */
 final class TreeSearch {
 
-    /** How many edges are met at a state at most. */
-    private static final int MOST = 4;
+    /** The maximum number of edges that one state adds. */
+    private static final int MAX_EDGES_PER_STATE = 4;
 
     private static final int SMALL = 64;
-    private static final int KEPT = 1 << 12;
+    private static final int MAX_RETAINED = 1 << 12;
 
-    /** In place of {@link SlotTable#ALIKE}, if every edge is to be looked at twice. */
+    /** Replaces {@link SlotTable#ALIKE} when every edge must be verified. */
     private static final long ALL = -1;
 
     private static final SearchStart FROM_ROOT = SearchStart.atRoot(0);
 
     private final Tree tree;
-    private final SearchPath trail;
+    private final SearchPath path;
     private final MatchCandidates candidates;
     private final DepthFirstSearch descent;
 
-    /** Edges '#' whose nodes have just become states. */
+    /** The '#' edges whose nodes have just become states. */
     private int[] entered = new int[SMALL];
 
     private int entering;
@@ -46,30 +42,26 @@ final class TreeSearch {
     /** The marks of the edges that a match may begin with, by their shapes. */
     private final long[] first = new long[LevelCompression.SHAPES];
 
-    /** What in a slot says that it has to be looked at twice. */
-    private long twice;
+    /** The slot bits that demand verification. */
+    private long verifyBits;
 
-    /** Whether the descent found all. */
-    private boolean brief;
+    /** True if the depth-first search produced the result. */
+    private boolean depthFirst;
 
     TreeSearch(Tree tree) {
         this.tree = tree;
         TailMatcher tails = new TailMatcher(tree);
-        this.trail = new SearchPath(tree);
-        this.candidates = new MatchCandidates(tree, trail, tails);
+        this.path = new SearchPath(tree);
+        this.candidates = new MatchCandidates(tree, path, tails);
         this.descent = new DepthFirstSearch(tree, tails);
     }
 
-    /**
-     * Finds them; each once, in no particular order.
-     *
-     * @return how many there are
-     */
+    /** Finds each matching end once, in any order, and returns their number. */
     int find(TopicName topic) {
         if (tree.small()) {
             int few = descent.find(topic);
             if (few >= 0) {
-                brief = true;
+                depthFirst = true;
                 return few;
             }
         }
@@ -77,9 +69,9 @@ final class TreeSearch {
     }
 
     /**
-     * Finds them in a tree of any size.
+     * Searches a tree of any size.
      *
-     * @param start where a match was to begin when this one began
+     * @param start the starting point that was current when this match began
      */
     int search(TopicName topic, SearchStart start) {
         return search(topic, start, false);
@@ -92,79 +84,74 @@ final class TreeSearch {
      */
     int search(TopicName topic, SearchStart start, boolean verifyAll) {
         int version = tree.version();
-        brief = false;
+        depthFirst = false;
         if (verifyAll || !walk(topic, SlotTable.ALIKE, start) || !tree.levels.unmoved(start)) {
             walk(topic, ALL, FROM_ROOT);
         }
         if (candidates.mayRepeat() && (tree.version() != version || (version & 1) != 0)) {
-            candidates.removeDoubles();
+            candidates.removeDuplicates();
         }
         return candidates.count();
     }
 
-    /**
-     * Walks through the tree.
-     *
-     * @return false if an edge was followed that only looked like the one looked for, or some may
-     *     have been missed
-     */
-    private boolean walk(TopicName topic, long twice, SearchStart start) {
-        this.twice = twice;
+    /** Runs one pass; returns false if it followed a tag collision or may have missed edges. */
+    private boolean walk(TopicName topic, long verifyBits, SearchStart start) {
+        this.verifyBits = verifyBits;
         candidates.clear();
         long[][] parts = tree.edges.parts();
-        byte[][] filters = twice == ALL ? SlotFilter.NONE : tree.edges.filters();
-        boolean noted = filters.length == 0;
+        byte[][] filters = verifyBits == ALL ? SlotFilter.NONE : tree.edges.filters();
+        boolean hinted = filters.length == 0;
         int length = topic.segments();
         int tail = begin(topic, parts, filters, start);
-        long[] slots = trail.slots;
-        long[] marks = trail.marks;
-        long[] links = trail.links;
+        long[] slots = path.slots;
+        long[] marks = path.marks;
+        long[] links = path.links;
         int head = 1;
         int edge;
-        int note;
+        int hint;
         long mark;
         long link;
         while (true) {
             if (entering > 0) {
                 edge = entered[--entering];
-                note = SlotTable.note(slots[edge]);
+                hint = SlotTable.hint(slots[edge]);
                 mark = marks[edge];
                 link = links[edge];
             } else {
-                // The next edge that leads to a state.
+                // Find the next edge that leads to a state.
                 while (true) {
                     if (head == tail) {
                         return candidates.check(topic)
-                                && (noted || tree.edges.filters() == filters);
+                                && (hinted || tree.edges.filters() == filters);
                     }
                     edge = head++;
                     long slot = slots[edge];
                     mark = marks[edge];
                     link = links[edge];
-                    if (!SlotTable.tagged(slot, mark) || (slot & twice) != 0) {
+                    if (!SlotTable.tagged(slot, mark) || (slot & verifyBits) != 0) {
                         slot = slot == SlotTable.EMPTY ? slot : look(topic, parts, edge);
                         if (slot == SlotTable.EMPTY) {
                             continue;
                         }
                     }
-                    note = SlotTable.note(slot);
+                    hint = SlotTable.hint(slot);
                     if (!Tree.isLeaf(SlotTable.id(slot))) {
                         break;
                     }
-                    if (EdgeHints.mayEnd(note, topic, SearchPath.taken(link))) {
-                        candidates.await(edge, EdgeHints.leaves(note));
+                    if (EdgeHints.mayEnd(hint, topic, SearchPath.taken(link))) {
+                        candidates.await(edge, EdgeHints.leaves(hint));
                     }
                 }
             }
-            // What leaves the state?
-            if (tail + MOST > slots.length) {
-                trail.room(tail, MOST);
-                slots = trail.slots;
-                marks = trail.marks;
-                links = trail.links;
+            // Queue the state's outgoing edges.
+            if (tail + MAX_EDGES_PER_STATE > slots.length) {
+                path.room(tail, MAX_EDGES_PER_STATE);
+                slots = path.slots;
+                marks = path.marks;
+                links = path.links;
             }
             int taken = SearchPath.taken(link);
-            if (EdgeHints.followedByHash(note) || SearchPath.kind(link) == SearchPath.HASH) {
+            if (EdgeHints.followedByHash(hint) || SearchPath.kind(link) == SearchPath.HASH) {
                 tail = followHash(topic, parts, edge, tail);
             }
             if (taken < length) {
@@ -174,43 +161,39 @@ final class TreeSearch {
                 long key = topic.key(taken);
                 long next = SlotTable.mark(mark, key);
                 long onward = SearchPath.onward(edge, link);
-                // What nobody asks for is not to be read from afar.
-                int likely = noted ? EdgeHints.has(note, EdgeHints.literal(key)) : 1;
+                // Avoid a cache miss for an edge that the hint rules out.
+                int likely = hinted ? EdgeHints.has(hint, EdgeHints.literal(key)) : 1;
                 slots[tail] = SlotTable.either(SlotTable.part(parts, next), next, likely);
                 marks[tail] = next;
                 links[tail] = onward;
-                tail += noted ? likely : SlotFilter.mayHave(filters, next);
-                if (EdgeHints.hasStar(note) != 0) {
+                tail += hinted ? likely : SlotFilter.mayHave(filters, next);
+                if (EdgeHints.hasStar(hint) != 0) {
                     long star = SlotTable.mark(mark, SegmentKeys.STAR);
                     slots[tail] = SlotTable.either(SlotTable.part(parts, star), star, 1);
                     marks[tail] = star;
                     links[tail++] = SearchPath.star(onward, taken);
                 }
-            } else if ((note & EdgeHints.FILED) != 0
-                    && !candidates.find(trail.node(edge), edge, topic)) {
+            } else if ((hint & EdgeHints.TERMINAL) != 0
+                    && !candidates.find(path.node(edge), edge, topic)) {
                 return false;
             }
         }
     }
 
-    /**
-     * Meets the edges with which a match begins.
-     *
-     * @return how many there are, the root included
-     */
+    /** Queues the start edges and returns their number, including the root. */
     private int begin(TopicName topic, long[][] parts, byte[][] filters, SearchStart start) {
-        trail.begin(start.depth() > 0);
+        path.begin(start.depth() > 0);
         entered[0] = 0;
         entering = start.root() ? 1 : 0;
         if (start.depth() == 0) {
             return 1;
         }
-        long[] slots = trail.slots;
-        long[] marks = trail.marks;
-        long[] links = trail.links;
+        long[] slots = path.slots;
+        long[] marks = path.marks;
+        long[] links = path.links;
         int segments = topic.segments();
         LevelCompression.marks(marks[0], topic, segments, first);
-        int literal = EdgeHints.has(SlotTable.note(slots[0]), EdgeHints.literal(topic.key(0)));
+        int literal = EdgeHints.has(SlotTable.hint(slots[0]), EdgeHints.literal(topic.key(0)));
         int edges = start.edges(literal);
         int tail = 1;
         for (int i = 0; i < edges; i++) {
@@ -226,31 +209,31 @@ final class TreeSearch {
         return tail;
     }
 
-    /** Finds out where an edge leads if its slot did not tell; nowhere if there is no such edge. */
+    /** Resolves an ambiguous slot; returns an empty slot if the edge does not exist. */
     private long look(TopicName topic, long[][] parts, int edge) {
-        long link = trail.links[edge];
+        long link = path.links[edge];
         if (SearchPath.kind(link) == SearchPath.HASH) {
-            return SearchPath.isAgain(link) ? trail.slots[edge] : SlotTable.EMPTY;
+            return SearchPath.isAgain(link) ? path.slots[edge] : SlotTable.EMPTY;
         }
-        long mark = trail.marks[edge];
+        long mark = path.marks[edge];
         long slot = SlotTable.first(SlotTable.part(parts, mark), mark);
-        if ((slot & twice) != 0) {
+        if ((slot & verifyBits) != 0) {
             slot = child(topic, parts, edge);
         }
-        trail.slots[edge] = slot;
+        path.slots[edge] = slot;
         return slot;
     }
 
-    /** Reads the chain of an edge's slots until one leads to its child; empty if none does. */
+    /** Probes for the slot that leads to an edge's child; returns an empty slot if none does. */
     private long child(TopicName topic, long[][] parts, int edge) {
-        long mark = trail.marks[edge];
+        long mark = path.marks[edge];
         long[] part = SlotTable.part(parts, mark);
         int place = SlotTable.place(part, mark);
         long slot = SlotTable.slot(part, place);
         while (slot != SlotTable.EMPTY
                 && !(SlotTable.tagged(slot, mark)
-                        && ((slot & twice) == 0
-                                || trail.leads(edge, topic, SlotTable.id(slot) & Tree.NODE)))) {
+                        && ((slot & verifyBits) == 0
+                                || path.leads(edge, topic, SlotTable.id(slot) & Tree.NODE)))) {
             place = SlotTable.next(part, place);
             slot = SlotTable.slot(part, place);
         }
@@ -258,42 +241,42 @@ final class TreeSearch {
     }
 
     /**
-     * Follows the edge '#' of a state, and keeps a state that such an edge leads to for the next
-     * segment. What it leads to becomes a state for the same segment, so at once.
+     * Follows a state's '#' edge, whose target becomes a state for the same segment. A state
+     * reached by '#' is also kept for the next segment.
      *
-     * @return how many edges have been met
+     * @return the number of queued edges
      */
     private int followHash(TopicName topic, long[][] parts, int edge, int tail) {
-        long slot = trail.slots[edge];
-        long link = trail.links[edge];
+        long slot = path.slots[edge];
+        long link = path.links[edge];
         int taken = SearchPath.taken(link);
         int next = tail;
         if (!SearchPath.isAgain(link)) {
-            int note = SlotTable.note(slot);
-            if ((note & EdgeHints.ENDLESS) != 0) {
-                candidates.awaitEndless(edge);
+            int hint = SlotTable.hint(slot);
+            if ((hint & EdgeHints.TRAILING_HASH) != 0) {
+                candidates.awaitTrailingHash(edge);
             }
-            if (EdgeHints.hasHash(note) != 0) {
-                trail.marks[next] = SlotTable.mark(trail.marks[edge], SegmentKeys.HASH);
-                trail.links[next] =
+            if (EdgeHints.hasHash(hint) != 0) {
+                path.marks[next] = SlotTable.mark(path.marks[edge], SegmentKeys.HASH);
+                path.links[next] =
                         SearchPath.link(
                                 edge, taken, SearchPath.HASH | (int) link & SearchPath.BELOW);
                 long child = child(topic, parts, next);
-                trail.slots[next] = child | SlotTable.ALIKE;
+                path.slots[next] = child | SlotTable.ALIKE;
                 if (Tree.isLeaf(SlotTable.id(child))) {
-                    candidates.await(next++, EdgeHints.leaves(SlotTable.note(child)));
+                    candidates.await(next++, EdgeHints.leaves(SlotTable.hint(child)));
                 } else if (child != SlotTable.EMPTY
                         && ((link & SearchPath.BELOW) == 0
                                 || candidates.visit(SlotTable.id(child)))) {
-                    trail.links[next] |= SearchPath.BELOW;
+                    path.links[next] |= SearchPath.BELOW;
                     enter(next++);
                 }
             }
         }
         if (SearchPath.kind(link) == SearchPath.HASH && taken < topic.segments()) {
-            trail.slots[next] = slot;
-            trail.marks[next] = trail.marks[edge];
-            trail.links[next++] = SearchPath.again(link);
+            path.slots[next] = slot;
+            path.marks[next] = path.marks[edge];
+            path.links[next++] = SearchPath.again(link);
         }
         return next;
     }
@@ -305,19 +288,18 @@ final class TreeSearch {
         entered[entering++] = edge;
     }
 
-    /** An end that was found. */
     int found(int index) {
-        return brief ? descent.found(index) : candidates.found(index);
+        return depthFirst ? descent.found(index) : candidates.found(index);
     }
 
-    /** Lets go of arrays that are larger than most topics need. */
+    /** Drops oversized arrays. */
     void trim() {
-        if (brief) {
+        if (depthFirst) {
             return;
         }
-        trail.trim();
+        path.trim();
         candidates.trim();
-        if (entered.length > KEPT) {
+        if (entered.length > MAX_RETAINED) {
             entered = new int[SMALL];
         }
     }

@@ -8,19 +8,23 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * The table of topics: a tree of segments in flat arrays.
+ * The topic table: a trie of segments in flat arrays.
  *
- * <p>Changes take one lock; matches take none and are never held up. What is taken out is given
- * back to the memory when the last match that may see it has ended.
+ * <p><b>This package is frozen.</b> It was built to match millions of patterns while they change,
+ * where cache misses decide the speed; hence the packed arrays, lock-free reads and epoch
+ * reclamation. A node needs less than that, because route caches answer most lookups and the router
+ * keeps each pattern's text anyway. The code stays because it sits behind {@link TopicTable} and is
+ * covered by model, stress and linearizability tests. Fix bugs here, but do not tune or extend it;
+ * for new needs, write a simpler implementation of the interface.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Sinks are called on the calling thread
- * and without locks; they may use the table.
+ * <p><b>Threads.</b> Thread-safe. Changes take one lock, matches none. Sinks run on the calling
+ * thread without locks and may use the table.
  */
 public final class TrieTable<V> implements TopicTable<V> {
 
     private final Tree tree;
     private final TreeEditor editor;
-    private final ReaderPool walks;
+    private final ReaderPool readers;
     private final ReentrantLock lock = new ReentrantLock();
 
     private long size;
@@ -34,7 +38,7 @@ public final class TrieTable<V> implements TopicTable<V> {
     TrieTable(Tree tree) {
         this.tree = tree;
         this.editor = new TreeEditor(tree);
-        this.walks = new ReaderPool(tree);
+        this.readers = new ReaderPool(tree);
     }
 
     @Override
@@ -73,10 +77,6 @@ public final class TrieTable<V> implements TopicTable<V> {
         return true;
     }
 
-    /**
-     * Lets go of the values that were taken out, but for those that a match at work may still see.
-     * A few of the latest would be held until the table changes again.
-     */
     @Override
     public void reclaim() {
         lock.lock();
@@ -87,16 +87,16 @@ public final class TrieTable<V> implements TopicTable<V> {
         }
     }
 
-    /** Reclaims all, if no match is at work. */
+    /** Reclaims everything, unless a match is running. */
     private void reclaimAll() {
         for (int i = 0; i < 6; i++) {
-            tree.grace.advance();
+            tree.epochs.advance();
         }
     }
 
     @Override
     public void values(TopicName topic, Consumer<? super V> sink) {
-        TableReader lookup = walks.begin();
+        TableReader lookup = readers.begin();
         try {
             lookup.values(topic, sink);
         } finally {
@@ -106,7 +106,7 @@ public final class TrieTable<V> implements TopicTable<V> {
 
     @Override
     public boolean matches(TopicName topic) {
-        TableReader lookup = walks.begin();
+        TableReader lookup = readers.begin();
         try {
             return lookup.patterns(topic) > 0;
         } finally {
@@ -114,7 +114,7 @@ public final class TrieTable<V> implements TopicTable<V> {
         }
     }
 
-    /** How many nodes the tree has; it depends on the set of patterns only. */
+    /** Returns the number of nodes, which depends only on the set of patterns. */
     public int nodes() {
         return nodes;
     }

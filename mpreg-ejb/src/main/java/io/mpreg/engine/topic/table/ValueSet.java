@@ -6,13 +6,13 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two or more values that are filed under one pattern: a set that is read while it changes.
+ * The set of values of a pattern that has two or more.
  *
- * <p><b>Threads.</b> One thread at a time changes it; any number read it meanwhile.
+ * <p><b>Threads.</b> One writer at a time; any number of concurrent readers.
  */
 final class ValueSet {
 
-    private static final Object GONE = new Object();
+    private static final Object TOMBSTONE = new Object();
     private static final int SMALLEST = 4;
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(Object[].class);
 
@@ -26,22 +26,22 @@ final class ValueSet {
     }
 
     /**
-     * Grows before a value is removed. A value that is removed and added again while the cells are
-     * read may be met twice.
+     * Returns a counter that rises before each removal. A reader may see a value twice if it is
+     * removed and added again.
      */
     int removals() {
         return removals;
     }
 
-    /** The cells as they are now; read them with {@link #at}. */
+    /** Returns the current cells; read them with {@link #at}. */
     @Nullable Object[] cells() {
         return cells;
     }
 
-    /** The value in a cell, if one is there. */
+    /** Returns the value in a cell, or null. */
     static @Nullable Object at(@Nullable Object[] cells, int index) {
         Object value = CELL.getAcquire(cells, index);
-        return value == GONE ? null : value;
+        return value == TOMBSTONE ? null : value;
     }
 
     boolean add(Object value) {
@@ -67,7 +67,7 @@ final class ValueSet {
             return false;
         }
         removals++;
-        CELL.setRelease(cells, at, GONE);
+        CELL.setRelease(cells, at, TOMBSTONE);
         size--;
         if (cells.length > SMALLEST && size * 6 < cells.length) {
             rebuild(size);
@@ -79,7 +79,7 @@ final class ValueSet {
         return find(value) >= 0;
     }
 
-    /** One of the values. */
+    /** Returns an arbitrary value. */
     Object any() {
         for (int i = 0; ; i++) {
             Object value = at(cells, i);
@@ -96,7 +96,7 @@ final class ValueSet {
             if (there == null) {
                 return -1;
             }
-            if (there != GONE && there.equals(value)) {
+            if (there != TOMBSTONE && there.equals(value)) {
                 return at;
             }
         }
@@ -108,7 +108,7 @@ final class ValueSet {
 
     private static int free(@Nullable Object[] cells, Object value) {
         int at = start(cells, value);
-        while (cells[at] != null && cells[at] != GONE) {
+        while (cells[at] != null && cells[at] != TOMBSTONE) {
             at = at + 1 & cells.length - 1;
         }
         return at;

@@ -2,11 +2,11 @@ package io.mpreg.engine.topic.table;
 
 import java.util.Arrays;
 
-/** A set of node ids that is emptied often and makes no garbage. For one thread. */
+/** A set of node ids that can be cleared without allocating. Not thread-safe. */
 final class VisitedNodes {
 
     private static final int SMALLEST = 64;
-    private static final int KEPT = 1 << 12;
+    private static final int MAX_RETAINED = 1 << 12;
 
     private int[] cells = new int[SMALLEST];
     private int size;
@@ -24,7 +24,7 @@ final class VisitedNodes {
 
     void clear() {
         if (size > 0) {
-            if (cells.length > KEPT) {
+            if (cells.length > MAX_RETAINED) {
                 cells = new int[SMALLEST];
             } else {
                 Arrays.fill(cells, 0);

@@ -82,10 +82,10 @@ public final class InspectedTable<V> implements PairTable<V> {
     private void traverse(int reference, List<Map.Entry<TopicPattern, V>> pairs) {
         int node = reference & Tree.NODE;
         for (int i = 0; i < Tree.count(reference); i++) {
-            collect(tree.nodes.filed(node + i), pairs);
+            collect(tree.nodes.stored(node + i), pairs);
         }
         if (!Tree.isLeaf(reference)) {
-            collect(tree.nodes.filed(PatternEnds.endless(node)), pairs);
+            collect(tree.nodes.stored(PatternEnds.trailingHash(node)), pairs);
             Children children = tree.nodes.children(node);
             for (int i = 0; i < children.count(); i++) {
                 traverse(children.get(i), pairs);

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Where a match begins. */
+/** The choice of a search's starting point. */
 class LevelCompressionTest {
 
     private static final int DEEP = 3;
@@ -66,8 +66,8 @@ class LevelCompressionTest {
     }
 
     @Test
-    void whoHasBegunNoticesThatPatternsMoveFurtherDown() {
-        for (int i = 0; i < NodeSlab.LARGEST_BUNCH; i++) {
+    void aRunningSearchNoticesThatPatternsMoveFurtherDown() {
+        for (int i = 0; i < NodeSlab.MAX_GROUP; i++) {
             editor.add("a.b" + i + ".c", "value");
         }
         SearchStart start = tree.levels.start();
@@ -80,7 +80,7 @@ class LevelCompressionTest {
     }
 
     @Test
-    void whoHasBegunNoticesThatPatternsMoveFurtherUp() {
+    void aRunningSearchNoticesThatPatternsMoveFurtherUp() {
         fill("a");
         assertThat(shapes()).containsExactly("LLL");
         SearchStart start = tree.levels.start();
@@ -100,7 +100,7 @@ class LevelCompressionTest {
     }
 
     @Test
-    void whatBeginsWithAStarComesFirst() {
+    void starShapesComeFirst() {
         for (String prefix : List.of("a.b.c", "*.b.c", "a.*.c", "*.*.c")) {
             fill(prefix);
         }
@@ -134,13 +134,13 @@ class LevelCompressionTest {
 
     private void reclaim() {
         for (int i = 0; i < 6; i++) {
-            tree.grace.advance();
+            tree.epochs.advance();
         }
     }
 
-    /** Makes an inner node of what some segments lead to. */
+    /** Adds enough patterns to make a prefix an inner node. */
     private void fill(String prefix) {
-        for (int i = 0; i <= NodeSlab.LARGEST_BUNCH; i++) {
+        for (int i = 0; i <= NodeSlab.MAX_GROUP; i++) {
             editor.add(prefix + ".filler." + i, "value");
         }
     }

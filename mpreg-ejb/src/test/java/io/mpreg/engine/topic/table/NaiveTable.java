@@ -10,32 +10,29 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * What a table of topics must do, said as plainly as can be: the model that others are held
- * against.
- */
+/** The simplest correct topic table, used as the model. */
 class NaiveTable<V> implements PairTable<V> {
 
-    private final Map<TopicPattern, Set<V>> filed = new HashMap<>();
+    private final Map<TopicPattern, Set<V>> stored = new HashMap<>();
 
     @Override
     public boolean add(TopicPattern pattern, V value) {
-        return filed.computeIfAbsent(pattern, p -> new LinkedHashSet<>()).add(value);
+        return stored.computeIfAbsent(pattern, p -> new LinkedHashSet<>()).add(value);
     }
 
     @Override
     public boolean remove(TopicPattern pattern, V value) {
-        Set<V> values = filed.getOrDefault(pattern, Set.of());
+        Set<V> values = stored.getOrDefault(pattern, Set.of());
         boolean removed = values.contains(value) && values.remove(value);
         if (removed && values.isEmpty()) {
-            filed.remove(pattern);
+            stored.remove(pattern);
         }
         return removed;
     }
 
     @Override
     public boolean contains(TopicPattern pattern, V value) {
-        return filed.getOrDefault(pattern, Set.of()).contains(value);
+        return stored.getOrDefault(pattern, Set.of()).contains(value);
     }
 
     @Override
@@ -86,16 +83,16 @@ class NaiveTable<V> implements PairTable<V> {
 
     @Override
     public long size() {
-        return filed.values().stream().mapToLong(Set::size).sum();
+        return stored.values().stream().mapToLong(Set::size).sum();
     }
 
     @Override
     public long patterns() {
-        return filed.size();
+        return stored.size();
     }
 
     @Override
     public void forEach(BiConsumer<? super TopicPattern, ? super V> sink) {
-        filed.forEach((pattern, values) -> values.forEach(value -> sink.accept(pattern, value)));
+        stored.forEach((pattern, values) -> values.forEach(value -> sink.accept(pattern, value)));
     }
 }

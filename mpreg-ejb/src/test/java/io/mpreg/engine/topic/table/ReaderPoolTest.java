@@ -11,18 +11,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** There is a reader for every match, however many there are, and within one another. */
+/** Every match gets a reader, even with many threads or nested matches. */
 class ReaderPoolTest {
 
     private final Tree tree = new Tree();
-    private final ReaderPool walks = new ReaderPool(tree);
+    private final ReaderPool readers = new ReaderPool(tree);
 
     @Test
     void aThreadGetsItsOwnReaderAgain() {
-        TableReader first = walks.begin();
+        TableReader first = readers.begin();
         assertThat(first.belongsTo(Thread.currentThread())).isTrue();
         first.close();
-        TableReader second = walks.begin();
+        TableReader second = readers.begin();
         assertThat(second).isSameAs(first);
         second.close();
     }
@@ -31,12 +31,12 @@ class ReaderPoolTest {
     void matchesWithinMatchesHaveReadersOfTheirOwn() {
         List<TableReader> taken = new ArrayList<>();
         for (int depth = 0; depth < 20; depth++) {
-            TableReader lookup = walks.begin();
+            TableReader lookup = readers.begin();
             assertThat(taken).doesNotContain(lookup);
             taken.add(lookup);
         }
         taken.forEach(TableReader::close);
-        assertThat(walks.begin()).isSameAs(taken.get(0));
+        assertThat(readers.begin()).isSameAs(taken.get(0));
     }
 
     @Test
@@ -58,7 +58,7 @@ class ReaderPoolTest {
         }
     }
 
-    /** What a match finds, and what matches for each of that find. */
+    /** Counts the results of a match and of one nested match per result. */
     private static int nested(InspectedTable<String> table) {
         int[] count = new int[1];
         TopicName topic = TopicName.of("a.b");

@@ -33,7 +33,7 @@ class SlotTableTest {
                 }
                 for (Entry entry : entries) {
                     assertThat(isReached(entry)).as("seed %d, %s", seed, entry).isTrue();
-                    assertThat(note(entry))
+                    assertThat(hint(entry))
                             .as("seed %d, %s", seed, entry)
                             .isEqualTo(entry.id % 1000);
                 }
@@ -60,15 +60,15 @@ class SlotTableTest {
         table.add(mark, 1, 10);
         table.add(mark, 2, 20);
         table.replace(mark, 1, 3, 30);
-        table.note(mark, 2, 21);
-        table.note(mark, 1, 11);
-        assertThat(note(new Entry(mark, 1))).isEqualTo(-1);
-        assertThat(note(new Entry(mark, 2))).isEqualTo(21);
-        assertThat(note(new Entry(mark, 3))).isEqualTo(30);
+        table.hint(mark, 2, 21);
+        table.hint(mark, 1, 11);
+        assertThat(hint(new Entry(mark, 1))).isEqualTo(-1);
+        assertThat(hint(new Entry(mark, 2))).isEqualTo(21);
+        assertThat(hint(new Entry(mark, 3))).isEqualTo(30);
     }
 
     @Test
-    void whatMayBeTakenForAnotherIsMarked() {
+    void flagsTagCollisions() {
         Random random = new Random(1);
         for (int id = 1; id <= 20_000; id++) {
             add(random, id);
@@ -89,7 +89,7 @@ class SlotTableTest {
         }
     }
 
-    /** How many of a thousand marks that nothing was entered under pass the filter. */
+    /** Counts the filter's false positives among a thousand absent marks. */
     private int passing(Random random) {
         int passing = 0;
         for (int i = 0; i < 1000; i++) {
@@ -117,11 +117,10 @@ class SlotTableTest {
         Entry last = entries.remove(entries.size() - 1);
         Entry entry = at < entries.size() ? entries.set(at, last) : last;
         table.remove(entry.mark, entry.id);
-        assertThat(note(entry)).isEqualTo(-1);
+        assertThat(hint(entry)).isEqualTo(-1);
     }
 
-    /** The note of an entry, or -1 if it is not there. */
-    /** Whether readers find a slot with the tag of an entry. */
+    /** Returns whether readers find a slot with an entry's tag. */
     private boolean isReached(Entry entry) {
         long[] part = table.part(entry.mark);
         long either = SlotTable.either(part, entry.mark, 1);
@@ -129,13 +128,13 @@ class SlotTableTest {
                 && (SlotTable.tagged(either, entry.mark) || either != SlotTable.EMPTY);
     }
 
-    private int note(Entry entry) {
+    private int hint(Entry entry) {
         long[] part = table.part(entry.mark);
         int place = SlotTable.place(part, entry.mark);
         while (SlotTable.slot(part, place) != SlotTable.EMPTY) {
             long slot = SlotTable.slot(part, place);
             if (SlotTable.tagged(slot, entry.mark) && SlotTable.id(slot) == entry.id) {
-                return SlotTable.note(slot);
+                return SlotTable.hint(slot);
             }
             place = SlotTable.next(part, place);
         }

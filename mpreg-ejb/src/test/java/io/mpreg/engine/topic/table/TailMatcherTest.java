@@ -8,7 +8,7 @@ import io.mpreg.wire.name.TopicGrammar;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A leaf proves by its pattern that it was met on the right way. */
+/** A leaf's pattern verifies the path that led to it. */
 class TailMatcherTest {
 
     private static final String TWENTY = "abcdefghijklmnopqrst";
@@ -18,7 +18,7 @@ class TailMatcherTest {
     private final TailMatcher tails = new TailMatcher(tree);
 
     @Test
-    void whatMatchesIsFoundOnItsOwnWayOnly() {
+    void aLeafMatchesOnlyOnItsOwnPath() {
         int leaf = leaf("*.b.c.d");
         TopicName topic = TopicName.of("a.b.c.d");
         assertThat(matches(leaf, topic, 1, 0b1)).isTrue();
@@ -114,7 +114,7 @@ class TailMatcherTest {
         int leaves = tree.child(Tree.ROOT, path[0]);
         for (int i = 0; i < Tree.count(leaves); i++) {
             int leaf = (leaves & Tree.NODE) + i;
-            if (pattern.equals(tree.nodes.filed(leaf))) {
+            if (pattern.equals(tree.nodes.stored(leaf))) {
                 return leaf;
             }
         }

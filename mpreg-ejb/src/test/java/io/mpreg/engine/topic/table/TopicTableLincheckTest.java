@@ -52,38 +52,38 @@ public class TopicTableLincheckTest {
                 .check(TopicTableLincheckTest.class);
     }
 
-    /** What the table must look like to each of its users. */
+    /** The sequential specification of the table. */
     public static final class Specification {
-        private final boolean[] filed = new boolean[TEXTS.length];
+        private final boolean[] stored = new boolean[TEXTS.length];
 
         public boolean add(int pattern) {
-            boolean added = !filed[pattern];
-            filed[pattern] = true;
+            boolean added = !stored[pattern];
+            stored[pattern] = true;
             return added;
         }
 
         public boolean remove(int pattern) {
-            boolean removed = filed[pattern];
-            filed[pattern] = false;
+            boolean removed = stored[pattern];
+            stored[pattern] = false;
             return removed;
         }
 
         public boolean matches(int pattern) {
-            return filed[pattern];
+            return stored[pattern];
         }
 
         public int count(int pattern) {
-            return filed[pattern] ? 1 : 0;
+            return stored[pattern] ? 1 : 0;
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Specification that && Arrays.equals(filed, that.filed);
+            return other instanceof Specification that && Arrays.equals(stored, that.stored);
         }
 
         @Override
         public int hashCode() {
-            return Arrays.hashCode(filed);
+            return Arrays.hashCode(stored);
         }
     }
 }

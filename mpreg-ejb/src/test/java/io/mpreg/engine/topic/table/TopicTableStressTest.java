@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Under real threads: what stays is always found, once, while all around it changes. {@code
- * -Dmpreg.topic.rounds=} lets it go on for longer.
+ * A registered pattern is found exactly once while other patterns change concurrently. {@code
+ * -Dmpreg.topic.rounds=} lengthens the run.
  */
 class TopicTableStressTest {
 
@@ -34,44 +34,44 @@ class TopicTableStressTest {
 
     private int hashes = 1;
 
-    /** How many other patterns there are, and how often they come and go. */
+    /** The number of filler patterns, and of times that they are removed and added again. */
     private int others;
 
     private int turns;
 
     @Test
-    void whatStaysIsFoundWhileTheRestChanges() throws Exception {
+    void stablePatternsAreFoundWhileTheRestChanges() throws Exception {
         changeAndRead();
     }
 
-    /** So small trees are searched one branch after the other. */
+    /** Without '#', small trees use the depth-first search. */
     @Test
-    void whatStaysIsFoundWhereOnlyStarsBranch() throws Exception {
+    void stablePatternsAreFoundWhereOnlyStarsBranch() throws Exception {
         hashes = 0;
         changeAndRead();
     }
 
     @Test
-    void whatStaysIsFoundInALargeTable() throws Exception {
+    void stablePatternsAreFoundInALargeTable() throws Exception {
         others = MANY;
         changeAndRead();
     }
 
     @Test
-    void whatStaysIsFoundInAVeryLargeTable() throws Exception {
+    void stablePatternsAreFoundInAVeryLargeTable() throws Exception {
         others = VERY_MANY;
         changeAndRead();
     }
 
     @Test
-    void whatStaysIsFoundWhileTheTableBecomesLargeAndSmall() throws Exception {
+    void stablePatternsAreFoundWhileTheTableBecomesLargeAndSmall() throws Exception {
         others = MANY;
         turns = 20;
         changeAndRead();
     }
 
     @Test
-    void whatStaysIsFoundWhileTheTableBecomesVeryLargeAndSmall() throws Exception {
+    void stablePatternsAreFoundWhileTheTableBecomesVeryLargeAndSmall() throws Exception {
         others = VERY_MANY;
         turns = 3;
         changeAndRead();
@@ -147,7 +147,7 @@ class TopicTableStressTest {
         return TopicPattern.of("other." + number + ".*");
     }
 
-    /** What is expected is known beforehand, so that a reader is at a match most of the time. */
+    /** Precomputes the expected results, so that the reader spends most of its time matching. */
     private void read(
             InspectedTable<String> table, Set<TopicPattern> kept, long seed, AtomicBoolean done) {
         SplittableRandom random = new SplittableRandom(seed);

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The ways through a tree find the same. */
+/** All search strategies find the same patterns. */
 class TreeSearchTest {
 
     private static final String[] WORDS = {
@@ -81,9 +81,9 @@ class TreeSearchTest {
         assertThat(found(TopicName.of(one + ".a.b"), false)).isEmpty();
     }
 
-    /** Makes an inner node of what a segment leads to. */
+    /** Adds enough patterns to make a segment an inner node. */
     private void fill(String segment) {
-        for (int i = 0; i <= NodeSlab.LARGEST_BUNCH; i++) {
+        for (int i = 0; i <= NodeSlab.MAX_GROUP; i++) {
             editor.add(segment + ".filler." + i, "value");
         }
     }
@@ -153,8 +153,8 @@ class TreeSearchTest {
     }
 
     @Test
-    void whoBeganBeforePatternsMovedFurtherDownFindsThem() {
-        for (int i = 0; i < NodeSlab.LARGEST_BUNCH; i++) {
+    void aSearchStartedBeforePatternsMovedFurtherDownFindsThem() {
+        for (int i = 0; i < NodeSlab.MAX_GROUP; i++) {
             editor.add("a.b" + i + ".c", "value");
         }
         SearchStart before = tree.levels.start();
@@ -164,7 +164,7 @@ class TreeSearchTest {
     }
 
     @Test
-    void whoBeganBeforePatternsMovedFurtherUpFindsThemOnce() {
+    void aSearchStartedBeforePatternsMovedFurtherUpFindsThemOnce() {
         fill("a");
         editor.add("a", "value");
         SearchStart before = tree.levels.start();
@@ -178,7 +178,7 @@ class TreeSearchTest {
 
     @Test
     void edgesKeptForReadersAtAFormerNodeAreNotFollowed() {
-        for (int i = 0; i <= NodeSlab.LARGEST_BUNCH; i++) {
+        for (int i = 0; i <= NodeSlab.MAX_GROUP; i++) {
             editor.add("a.b" + i, "value");
         }
         editor.remove("a.b0", "value");
