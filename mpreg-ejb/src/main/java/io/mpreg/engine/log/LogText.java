@@ -101,6 +101,7 @@ public final class LogText {
     }
 
     /** A failure that prints like another one, on one line. */
+    @SuppressWarnings("OverrideThrowableToString") // It must print the original class name.
     private static final class Printed extends Throwable {
 
         private static final long serialVersionUID = 1L;

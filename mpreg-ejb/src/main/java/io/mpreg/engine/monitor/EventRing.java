@@ -251,7 +251,7 @@ final class EventRing {
     }
 
     private int size(Event event) {
-        long size = BASE_BYTES + length(event.trackingId()) + length(event.correlationId());
+        long size = (long) BASE_BYTES + length(event.trackingId()) + length(event.correlationId());
         Map<String, String> details = event.details();
         if (!details.isEmpty()) {
             size += size(details);

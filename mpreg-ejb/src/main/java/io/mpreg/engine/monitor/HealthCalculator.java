@@ -67,7 +67,7 @@ final class HealthCalculator {
         systems.values().forEach(system -> counts.merge(system.status(), 1, Integer::sum));
         double score = judged == 0 ? 1 : sum / judged;
         HealthStatus status =
-                counts.get(HealthStatus.UNAVAILABLE) == systems.size()
+                counts.getOrDefault(HealthStatus.UNAVAILABLE, 0) == systems.size()
                         ? HealthStatus.UNAVAILABLE
                         : status(score);
         if (!shortages.isEmpty() && status != HealthStatus.CRITICAL) {

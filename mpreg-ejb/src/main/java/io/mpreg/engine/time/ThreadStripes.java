@@ -19,6 +19,6 @@ public final class ThreadStripes {
      */
     public static int current(int stripes) {
         int id = (int) Thread.currentThread().getId();
-        return (id * SPREAD >>> 16) & (stripes - 1);
+        return ((id * SPREAD) >>> 16) & (stripes - 1);
     }
 }

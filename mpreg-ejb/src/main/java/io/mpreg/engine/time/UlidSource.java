@@ -1,5 +1,7 @@
 package io.mpreg.engine.time;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.api.Ulid;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
@@ -65,7 +67,7 @@ public final class UlidSource {
 
             @Override
             public long millis() {
-                return Math.max(clock.millis(), last.get().millis());
+                return Math.max(clock.millis(), requireNonNull(last.get()).millis());
             }
         };
     }
@@ -73,7 +75,7 @@ public final class UlidSource {
     /** Reserves consecutive ids and returns the first. */
     Ulid take(long millis, int count) {
         while (true) {
-            Ulid before = last.get();
+            Ulid before = requireNonNull(last.get());
             Ulid first = millis > before.millis() ? fresh(millis) : after(before, 1);
             if (last.compareAndSet(before, after(first, count - 1))) {
                 return first;
@@ -83,7 +85,7 @@ public final class UlidSource {
 
     private Ulid fresh(long millis) {
         // The top random bit stays clear to leave room for incrementing.
-        return new Ulid(millis << 16 | random.nextLong() & RANDOM_HIGH >>> 1, random.nextLong());
+        return new Ulid(millis << 16 | (random.nextLong() & RANDOM_HIGH >>> 1), random.nextLong());
     }
 
     private static Ulid after(Ulid before, int count) {

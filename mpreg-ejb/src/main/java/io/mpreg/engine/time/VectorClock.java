@@ -67,6 +67,7 @@ public record VectorClock(Map<String, Long> counts) {
     }
 
     /** Returns a clock with the larger count of each node. */
+    @SuppressWarnings("ReferenceEquality") // Identity is only a shortcut.
     public VectorClock merge(VectorClock other) {
         if (other.counts.isEmpty() || this == other) {
             return this;

@@ -25,8 +25,8 @@ public final class SegmentMatcher {
                 }
                 int topicEnd = end(topic, t);
                 if (is(pattern, p, patternEnd, '*')
-                        || patternEnd - p == topicEnd - t
-                                && pattern.regionMatches(p, topic, t, topicEnd - t)) {
+                        || (patternEnd - p == topicEnd - t
+                                && pattern.regionMatches(p, topic, t, topicEnd - t))) {
                     p = patternEnd + 1;
                     t = topicEnd + 1;
                     continue;

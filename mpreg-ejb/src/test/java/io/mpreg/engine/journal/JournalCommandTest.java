@@ -1,5 +1,6 @@
 package io.mpreg.engine.journal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -147,21 +148,21 @@ class JournalCommandTest {
 
     private int run(Method run, String command, String... options) throws Exception {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(text, true);
+        PrintStream out = new PrintStream(text, true, UTF_8);
         List<String> words = new ArrayList<>(List.of(command, folder.toString()));
         words.addAll(List.of(options));
         Object code = run.invoke(null, out, out, words.toArray(String[]::new));
-        output = text.toString();
+        output = text.toString(UTF_8);
         return (int) code;
     }
 
     private int run(String command, String... options) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(text, true);
+        PrintStream out = new PrintStream(text, true, UTF_8);
         List<String> words = new ArrayList<>(List.of(command, folder.toString()));
         words.addAll(List.of(options));
         int code = JournalCommand.run(out, out, words.toArray(String[]::new));
-        output = text.toString();
+        output = text.toString(UTF_8);
         return code;
     }
 

@@ -41,7 +41,7 @@ class ReadTogetherTest {
      */
     private final Map<Long, byte[]> bodies = new HashMap<>();
     private final Map<Long, Long> places = new HashMap<>();
-    private final Set<Long> dead = new HashSet<>();
+    private final Map<Long, Long> dead = new HashMap<>();
 
     @Test
     void givesWhatWasAppendedWhateverHappensMeanwhile() {
@@ -154,8 +154,9 @@ class ReadTogetherTest {
                     }
                 }
             }
-            Set<Long> before = new HashSet<>(dead);
-            List<Long> wanted = somePlaces(random, 40);
+            Set<Long> before = new HashSet<>(dead.keySet());
+            List<Long> wanted = new ArrayList<>(somePlaces(random, 40));
+            before.stream().sorted(Collections.reverseOrder()).limit(5).forEach(wanted::add);
             Runnable meanwhile =
                     () -> {
                         switch (random.nextInt(6)) {
@@ -182,7 +183,8 @@ class ReadTogetherTest {
 
     private Set<Long> readTogether(List<Long> ids, Runnable meanwhile) {
         List<Long> wanted = List.copyOf(ids);
-        long[] positions = wanted.stream().mapToLong(places::get).toArray();
+        long[] positions =
+                wanted.stream().mapToLong(id -> places.getOrDefault(id, dead.get(id))).toArray();
         Set<Long> got = new HashSet<>();
         journal.readTogether(
                 positions,
@@ -221,7 +223,7 @@ class ReadTogetherTest {
     private void release(long id) {
         Long place = places.remove(id);
         if (place != null) {
-            dead.add(id);
+            dead.put(id, place);
             journal.tryRelease(new long[] {place}, SyncLevel.DISK, AppendListener.IGNORED);
         }
     }

@@ -252,7 +252,7 @@ final class SimDisk implements Disk {
                 int fate = mood < 3 ? mood : random.nextInt(3);
                 for (int at = 0; at < write.bytes.length; ) {
                     int next = Math.min(write.bytes.length, sectorEnd(write.offset + at, at));
-                    if (fate == 0 || fate == 1 && random.nextBoolean()) {
+                    if (fate == 0 || (fate == 1 && random.nextBoolean())) {
                         System.arraycopy(write.bytes, at, left, write.offset + at, next - at);
                     }
                     at = next;

@@ -35,11 +35,11 @@ public final class SimJournal {
     /** Does the work of the journal's threads. */
     public void work() {
         while (journal.drive()) {
-            continue;
+            // Listeners may have appended more.
         }
         journal.keep();
         while (journal.drive()) {
-            continue;
+            // Listeners may have appended more.
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class EventRingStressTest {
@@ -19,22 +20,22 @@ class EventRingStressTest {
     private static final TopicName TOPIC = TopicName.of("a");
 
     @Test
-    void readersNeverSeeHalfAnEventNorDisorder() throws InterruptedException {
+    void readersNeverSeeHalfAnEventNorDisorder() throws Exception {
         EventRing ring = new EventRing(1_000, 1L << 30, Clock.system());
-        List<Thread> writers = new ArrayList<>();
+        List<FutureTask<Void>> writers = new ArrayList<>();
         for (int w = 0; w < WRITERS; w++) {
             int writer = w;
-            Thread thread = new Thread(() -> write(ring, writer));
-            writers.add(thread);
-            thread.start();
+            FutureTask<Void> task = new FutureTask<>(() -> write(ring, writer), null);
+            writers.add(task);
+            new Thread(task).start();
         }
         boolean alive = true;
         while (alive) {
-            alive = writers.stream().anyMatch(Thread::isAlive);
+            alive = !writers.stream().allMatch(FutureTask::isDone);
             check(ring.select(event -> true));
         }
-        for (Thread thread : writers) {
-            thread.join();
+        for (FutureTask<Void> task : writers) {
+            task.get();
         }
         List<RecordedEvent> last = ring.select(event -> true);
         check(last);
@@ -45,22 +46,22 @@ class EventRingStressTest {
     }
 
     @Test
-    void runsAndEventsShareARing() throws InterruptedException {
+    void runsAndEventsShareARing() throws Exception {
         EventRing ring = new EventRing(1_000, 1L << 30, Clock.system());
-        List<Thread> writers = new ArrayList<>();
+        List<FutureTask<Void>> writers = new ArrayList<>();
         for (int w = 0; w < WRITERS; w++) {
             int writer = w;
-            Thread thread = new Thread(() -> writeRuns(ring, writer));
-            writers.add(thread);
-            thread.start();
+            FutureTask<Void> task = new FutureTask<>(() -> writeRuns(ring, writer), null);
+            writers.add(task);
+            new Thread(task).start();
         }
         boolean alive = true;
         while (alive) {
-            alive = writers.stream().anyMatch(Thread::isAlive);
+            alive = !writers.stream().allMatch(FutureTask::isDone);
             check(ring.select(event -> true));
         }
-        for (Thread thread : writers) {
-            thread.join();
+        for (FutureTask<Void> task : writers) {
+            task.get();
         }
         List<RecordedEvent> last = ring.select(event -> true);
         check(last);

@@ -28,19 +28,18 @@ class OneMatcherTest {
     /** Files that split other dotted text, or build topics without matching them. */
     private static final Set<String> OTHER_DOTS =
             Set.of(
-                    "io/mpreg/engine/cache/EventRule.java",
-                    "io/mpreg/engine/cache/KeyPattern.java",
-                    "io/mpreg/engine/cache/Trigger.java",
-                    "io/mpreg/engine/rpc/EventPlans.java",
-                    "io/mpreg/engine/rpc/EventReader.java",
-                    "io/mpreg/engine/rpc/Path.java");
+                    "RegionEventFilter.java",
+                    "InvalidationTrigger.java",
+                    "KeyPattern.java",
+                    "EventMatcher.java",
+                    "EventPlanner.java");
 
     @Test
     void nobodyElseComparesSegments() throws IOException {
         List<String> others =
-                sources()
+                sources().stream()
                         .filter(file -> !relative(file).startsWith("io/mpreg/engine/topic/"))
-                        .filter(file -> !OTHER_DOTS.contains(relative(file)))
+                        .filter(file -> !OTHER_DOTS.contains(file.getFileName().toString()))
                         .filter(file -> takesApart(text(file)))
                         .map(OneMatcherTest::relative)
                         .toList();
@@ -58,8 +57,10 @@ class OneMatcherTest {
         return WILDCARD.matcher(source).find() || CUT.matcher(source).find();
     }
 
-    private static Stream<Path> sources() throws IOException {
-        return Files.walk(SOURCES).filter(file -> file.toString().endsWith(".java"));
+    private static List<Path> sources() throws IOException {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            return files.filter(file -> file.toString().endsWith(".java")).toList();
+        }
     }
 
     private static String relative(Path file) {

@@ -18,6 +18,10 @@ class TaxonomyTest {
                 TopicName topic = two.topic("x", "y");
                 assertThat(template.pattern().matches(topic)).isTrue();
                 assertThat(template.read(topic)).contains(List.of("x", "y"));
+            } else {
+                String filled = ((TopicTemplate.One) template).pattern("x").value();
+                assertThat(template.read(TopicName.of(filled.replace("#", "rest"))))
+                        .contains(List.of("x"));
             }
         }
         assertThat(Taxonomy.QUEUE_DLQ.topic("orders.eu").value())

@@ -35,7 +35,7 @@ public final class NoSpace {
     /** Returns whether an operation failed for lack of space. */
     public static boolean caused(IOException failure) {
         String reason = reason(failure);
-        return means(reason) || !reason.isEmpty() && reason.equals(localizedText().orElse(""));
+        return means(reason) || (!reason.isEmpty() && reason.equals(localizedText().orElse("")));
     }
 
     private static boolean means(String reason) {

@@ -385,8 +385,8 @@ public final class AppendLog {
 
     private boolean limited(int bytes) {
         return counters.pendingRecords >= settings.pendingRecords()
-                || counters.pendingBytes > 0
-                        && counters.pendingBytes + bytes > settings.pendingBytes();
+                || (counters.pendingBytes > 0
+                        && counters.pendingBytes + bytes > settings.pendingBytes());
     }
 
     private boolean supplied(int bytes, ReserveUse kind) {
@@ -399,6 +399,7 @@ public final class AppendLog {
         return bytes + mark <= chain.head().capacity - headOffset;
     }
 
+    @SuppressWarnings("WaitNotInLoop") // The caller loops.
     private long await(long nanos) {
         try {
             return room.awaitNanos(nanos);

@@ -117,7 +117,7 @@ public final class JournalWriter {
      * @return false if nothing is pending, there is no space, or another thread is writing
      */
     public boolean round(boolean wait) {
-        if (writeLock.isHeldByCurrentThread() || !wait && !writeLock.tryLock()) {
+        if (writeLock.isHeldByCurrentThread() || (!wait && !writeLock.tryLock())) {
             return false;
         }
         if (wait) {
@@ -125,8 +125,8 @@ public final class JournalWriter {
         }
         try {
             unwritten = joined(unwritten, log.take());
-            if (unwritten.isEmpty() && unforced.isEmpty()
-                    || blocked && !finishing && clock.nanos() - tried < RETRY_NANOS) {
+            if ((unwritten.isEmpty() && unforced.isEmpty())
+                    || (blocked && !finishing && clock.nanos() - tried < RETRY_NANOS)) {
                 return false;
             }
             return write();
@@ -255,6 +255,7 @@ public final class JournalWriter {
         }
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Written only under the write lock.
     private void forceCurrent() throws IOException {
         if (dirty) {
             if (forceFailed) {

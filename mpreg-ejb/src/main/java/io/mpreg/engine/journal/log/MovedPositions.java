@@ -1,5 +1,7 @@
 package io.mpreg.engine.journal.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.mpreg.engine.journal.segment.RecordFormat;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -32,8 +34,8 @@ final class MovedPositions {
                         });
         segment.add(RecordFormat.offset(from), to);
         records++;
-        while (records - moves.get(order.getFirst()).count > MOVES) {
-            records -= moves.remove(order.removeFirst()).count;
+        while (records - requireNonNull(moves.get(order.getFirst())).count > MOVES) {
+            records -= requireNonNull(moves.remove(order.removeFirst())).count;
         }
     }
 
@@ -43,7 +45,7 @@ final class MovedPositions {
         while (true) {
             Moves segment = moves.get(RecordFormat.segment(at));
             int index = segment == null ? -1 : segment.find(RecordFormat.offset(at));
-            if (index < 0) {
+            if (segment == null || index < 0) {
                 return at;
             }
             at = segment.to[index];

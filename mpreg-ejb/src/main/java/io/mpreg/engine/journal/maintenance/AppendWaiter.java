@@ -45,6 +45,7 @@ final class AppendWaiter implements AppendListener {
     /*
      * Waits only briefly, because the writing thread may not have taken this record.
      */
+    @SuppressWarnings("WaitNotInLoop") // The caller loops.
     private synchronized boolean pause() {
         try {
             if (!durable && !failed) {

@@ -62,6 +62,7 @@ final class Compaction {
      *
      * @return whether it is empty now
      */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is only one writer.
     boolean run(Disk disk, Segment segment) throws IOException, DamageException {
         budget--;
         count = 0;

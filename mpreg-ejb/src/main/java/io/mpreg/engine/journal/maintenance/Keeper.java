@@ -94,7 +94,7 @@ public final class Keeper {
         return !log.failed()
                 && log.with(
                         chain ->
-                                chain.spares() <= JournalSettings.RESERVE && !log.isFull()
+                                (chain.spares() <= JournalSettings.RESERVE && !log.isFull())
                                         || droppable(chain) != null
                                         || compacts(chain));
     }
@@ -236,6 +236,7 @@ public final class Keeper {
         return true;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is only one writer.
     private void takeOut(Segment dead, long oldest) throws IOException {
         int most = log.isBlocked() ? JournalSettings.RESERVE : settings.spareSegments();
         boolean reuse = files.fits(dead) && log.with(SegmentChain::spares) < most;
@@ -325,7 +326,7 @@ public final class Keeper {
                 || log.isBlocked()
                 || oldest == chain.head()
                 || oldest.number() >= writer.segment()
-                || !full && chain.segments() < Math.max(MIN_SEGMENTS, from)) {
+                || (!full && chain.segments() < Math.max(MIN_SEGMENTS, from))) {
             return false;
         }
         if (full && chain.segments() < MIN_SEGMENTS) {

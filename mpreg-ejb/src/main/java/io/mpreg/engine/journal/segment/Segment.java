@@ -56,7 +56,7 @@ public final class Segment {
 
     /** Returns the capacity for records, in bytes. */
     public long room() {
-        return capacity - SegmentHeader.BYTES;
+        return (long) capacity - SegmentHeader.BYTES;
     }
 
     public String name() {
@@ -67,7 +67,7 @@ public final class Segment {
         int slot = offset / RecordFormat.ALIGN;
         int word = slot >> 6;
         if (word >= live.length) {
-            int most = (capacity / RecordFormat.ALIGN >> 6) + 1;
+            int most = ((capacity / RecordFormat.ALIGN) >> 6) + 1;
             live = Arrays.copyOf(live, Math.min(most, Math.max(word + 1, live.length * 2 + 64)));
         }
         live[word] |= 1L << slot;

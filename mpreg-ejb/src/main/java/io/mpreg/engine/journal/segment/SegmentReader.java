@@ -53,7 +53,7 @@ public final class SegmentReader {
             return false;
         }
         boolean gap = kind() == RecordFormat.GAP;
-        boolean follows = loose && !gap ? sequence() >= expected : gap || sequence() == expected;
+        boolean follows = (loose && !gap) ? sequence() >= expected : gap || sequence() == expected;
         if (kind() < RecordFormat.DATA || kind() > RecordFormat.GAP || !follows) {
             return false;
         }
@@ -179,7 +179,7 @@ public final class SegmentReader {
 
     /** Returns a mark's time in epoch milliseconds; 0 if it has none. */
     public long time() {
-        return (long) type() << 32 | number() & 0xFFFFFFFFL;
+        return (long) type() << 32 | (number() & 0xFFFFFFFFL);
     }
 
     public long extra() {

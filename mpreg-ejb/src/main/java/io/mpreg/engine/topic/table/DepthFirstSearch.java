@@ -123,7 +123,7 @@ final class DepthFirstSearch {
                 child = later[--waiting];
                 next = laterMarks[waiting];
                 at = laterAt[waiting];
-                stars = stars & (1L << at) - 1 | 1L << at;
+                stars = (stars & (1L << at) - 1) | 1L << at;
             }
             mark = next;
             hint = SlotTable.hint(child);
@@ -205,7 +205,7 @@ final class DepthFirstSearch {
     /** Verifies the edges of the current path. */
     private boolean verified(TopicName topic, int at, long stars) {
         for (int i = at; i > 0; i--) {
-            if (!leads(way[i], topic, i - 1, (stars >>> i - 1 & 1) != 0)) {
+            if (!leads(way[i], topic, i - 1, (stars >>> (i - 1) & 1) != 0)) {
                 return false;
             }
         }

@@ -48,7 +48,7 @@ final class EdgeHints {
 
     /** Returns the bit for a literal key. */
     static int literal(long key) {
-        return (int) ((key * SPREAD >>> 32) * LITERALS >>> 32);
+        return (int) ((((key * SPREAD) >>> 32) * LITERALS) >>> 32);
     }
 
     /** Returns 1 if a child with this bit may exist, else 0. */
@@ -92,7 +92,7 @@ final class EdgeHints {
 
     /** Returns the bits for the size of a group. */
     static int several(int leaves) {
-        return leaves - 1 << MORE;
+        return (leaves - 1) << MORE;
     }
 
     /** Returns the number of leaves. */
@@ -108,22 +108,22 @@ final class EdgeHints {
     static boolean mayEnd(int hint, TopicName topic, int at) {
         int rest = topic.segments() - at;
         if (hint >>> MORE != 0) {
-            return (hint >>> TAIL + Math.min(rest, LONG) & 1) != 0
+            return (hint >>> (TAIL + Math.min(rest, LONG)) & 1) != 0
                     && (rest == 0 || (hint >>> spread(topic.key(at)) & 1) != 0);
         }
         if ((hint & HASHED) == 0 && hint >>> TAIL != rest) {
             return false;
         }
         int trait = hint & TRAIT;
-        return trait == 0 || rest > 0 && trait == trait(topic.key(at));
+        return trait == 0 || (rest > 0 && trait == trait(topic.key(at)));
     }
 
     /** Returns an odd fingerprint of a key. */
     static int trait(long key) {
-        return (int) (key * SPREAD >>> 40) & TRAIT | 1;
+        return ((int) ((key * SPREAD) >>> 40) & TRAIT) | 1;
     }
 
     private static int spread(long key) {
-        return (int) (key * SPREAD >>> 40) & TAIL - 1;
+        return (int) ((key * SPREAD) >>> 40) & TAIL - 1;
     }
 }

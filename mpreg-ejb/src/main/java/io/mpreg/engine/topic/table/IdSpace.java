@@ -18,7 +18,7 @@ final class IdSpace {
     static final int MAX_RUN = 4;
 
     /** A bitmap of allocated ids per chunk; null if the chunk does not exist. */
-    private long @Nullable [][] taken = new long[4][];
+    private long[] @Nullable [] taken = new long[4][];
 
     private int[] counts = new int[4];
 
@@ -113,7 +113,7 @@ final class IdSpace {
         long[] bits = bits(chunk);
         for (int word = bits.length - 1; word >= 0; word--) {
             if (bits[word] != 0) {
-                return (word + 1 << 6) - Long.numberOfLeadingZeros(bits[word]);
+                return ((word + 1) << 6) - Long.numberOfLeadingZeros(bits[word]);
             }
         }
         return 0;

@@ -65,7 +65,7 @@ final class LevelCompression {
 
     /** Returns whether a shape's first segment is '*'. */
     static boolean beginsWithStar(int shape) {
-        return (shape >>> taken(shape) - 1 & 1) != 0;
+        return (shape >>> (taken(shape) - 1) & 1) != 0;
     }
 
     /** Returns whether a search from this start can have neither missed nor repeated a pattern. */

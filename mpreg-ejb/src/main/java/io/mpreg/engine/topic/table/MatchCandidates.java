@@ -32,6 +32,7 @@ final class MatchCandidates {
     private int below;
 
     /** Consumes the prefetched values, so that the compiler keeps the reads. */
+    @SuppressWarnings("UnusedVariable") // The writes keep the prefetches alive.
     private int touched;
 
     MatchCandidates(Tree tree, SearchPath path, TailMatcher tails) {

@@ -81,14 +81,14 @@ final class NodeSlab {
     private static final VarHandle VALUES = MethodHandles.arrayElementVarHandle(Object[].class);
 
     private final IdSpace ids = new IdSpace(BITS, 2);
-    private volatile int @Nullable [][] records = new int[4][];
-    private volatile @Nullable Object @Nullable [][] valueChunks = new Object[4][];
+    private volatile int[] @Nullable [] records = new int[4][];
+    private volatile @Nullable Object[] @Nullable [] valueChunks = new Object[4][];
 
     /** The position of each node or leaf group among its parent's children. */
-    private int @Nullable [][] positions = new int[4][];
+    private int[] @Nullable [] positions = new int[4][];
 
     /** The children of inner nodes; none where records are narrow. */
-    private @Nullable Children @Nullable [][] children = new Children[4][];
+    private @Nullable Children[] @Nullable [] children = new Children[4][];
 
     // ---- reading
 
@@ -113,7 +113,7 @@ final class NodeSlab {
 
     /** Returns a node's offset in its chunk. */
     static int base(int node) {
-        return (node & PLACE) << WIDTH + 1 >> narrow(node);
+        return (node & PLACE) << (WIDTH + 1) >> narrow(node);
     }
 
     /** Returns the parent from a record. */
@@ -181,7 +181,7 @@ final class NodeSlab {
         int last = base + (count - 1) * width(first);
         @Nullable Object[] stored = valueChunks[first >>> BITS];
         int some = stored == null || stored[valueIndex(first)] == null ? 0 : 1;
-        return chunk[base] + chunk[base + last >>> 1] + chunk[last + 1] + some;
+        return chunk[base] + chunk[(base + last) >>> 1] + chunk[last + 1] + some;
     }
 
     /** Prefetches an inner node and the value reference of its trailing '#'. */
@@ -198,7 +198,7 @@ final class NodeSlab {
     long mark(int node) {
         int[] chunk = chunk(node);
         int base = base(node) + MARK;
-        return (long) chunk[base] << 32 | chunk[base + 1] & 0xFFFFFFFFL;
+        return (long) chunk[base] << 32 | (chunk[base + 1] & 0xFFFFFFFFL);
     }
 
     boolean isLeaf(int node) {
@@ -226,7 +226,7 @@ final class NodeSlab {
         chunk[base + SEGMENT] = segment;
         chunk[base + MARK] = (int) (mark >>> 32);
         chunk[base + MARK + 1] = (int) mark;
-        Children[] listed = children[node >>> BITS];
+        @Nullable Children[] listed = children[node >>> BITS];
         if (listed != null) {
             listed[node & PLACE] = new Children();
         }
@@ -252,7 +252,7 @@ final class NodeSlab {
     void leaf(int leaf, int parent, int[] path, int depth, int length, Object stored) {
         int[] chunk = chunk(leaf);
         int base = base(leaf);
-        int head = parent | length - depth + 1 << TAIL;
+        int head = parent | (length - depth + 1) << TAIL;
         for (int i = depth; i < length; i++) {
             head |= path[i] == SegmentTable.HASH ? HASHED : 0;
         }
@@ -314,7 +314,7 @@ final class NodeSlab {
 
     /** Returns the children of an inner node. */
     Children children(int node) {
-        Children[] listed = children[node >>> BITS];
+        @Nullable Children[] listed = children[node >>> BITS];
         Children found = listed == null ? null : listed[node & PLACE];
         if (found == null) {
             throw new IllegalStateException("node " + node + " has no children");
@@ -332,7 +332,7 @@ final class NodeSlab {
     /** Frees adjacent nodes that no reader can reach. */
     void reclaim(int first, int size) {
         int chunk = first >>> BITS;
-        Children[] listed = children[chunk];
+        @Nullable Children[] listed = children[chunk];
         for (int node = first; node < first + size; node++) {
             store(node, null);
             if (listed != null) {
@@ -383,8 +383,8 @@ final class NodeSlab {
      * A reader that holds the old chunk started before any change to the new one. A reader that reaches an added node has read an edge to it, and so sees the new chunk. A reader at a node that was cut off retries (see TableReader).
      */
     private void resize(int chunk, int size) {
-        int @Nullable [][] allRecords = records;
-        @Nullable Object @Nullable [][] allValueChunks = valueChunks;
+        int[] @Nullable [] allRecords = records;
+        @Nullable Object[] @Nullable [] allValueChunks = valueChunks;
         int[] there = allRecords[chunk];
         @Nullable Object[] stored = allValueChunks[chunk];
         int[] listed = positions[chunk];
@@ -395,7 +395,7 @@ final class NodeSlab {
         allRecords[chunk] = there == null ? new int[ints] : Arrays.copyOf(there, ints);
         positions[chunk] = listed == null ? new int[size] : Arrays.copyOf(listed, size);
         if (narrow(chunk << BITS) == 0) {
-            Children[] lists = children[chunk];
+            @Nullable Children[] lists = children[chunk];
             children[chunk] = lists == null ? new Children[size] : Arrays.copyOf(lists, size);
         }
         // These volatile writes publish the chunk.

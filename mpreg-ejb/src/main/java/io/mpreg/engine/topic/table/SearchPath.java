@@ -96,7 +96,7 @@ final class SearchPath {
 
     /** Turns the link of a literal edge into that of its '*' sibling. */
     static long star(long onward, int taken) {
-        return onward | STAR | 1L << STARS + taken & ALL_STARS & 0xFFFFFFFFL;
+        return onward | STAR | (1L << (STARS + taken) & ALL_STARS & 0xFFFFFFFFL);
     }
 
     /** Returns the leading segments that '*' consumed as bits, the first lowest. */
@@ -112,7 +112,7 @@ final class SearchPath {
      * @param flags the kind, and possibly {@link #BELOW}
      */
     static long link(int origin, int taken, int flags) {
-        return (long) origin << ORIGIN | (taken << TAKEN | flags) & 0xFFFFFFFFL;
+        return (long) origin << ORIGIN | ((taken << TAKEN | flags) & 0xFFFFFFFFL);
     }
 
     /** Returns the link of the same '#' edge for the next segment. */

@@ -139,7 +139,10 @@ final class SegmentTable {
             return false;
         }
         for (int i = 0; i < length; i++) {
-            int c = wide ? (name[2 * i + 1] & 0xFF) << 8 | name[2 * i + 2] & 0xFF : name[i] & 0xFF;
+            int c =
+                    wide
+                            ? (name[2 * i + 1] & 0xFF) << 8 | (name[2 * i + 2] & 0xFF)
+                            : name[i] & 0xFF;
             if (c != text.charAt(from + i)) {
                 return false;
             }

@@ -89,7 +89,7 @@ final class SlotTable {
     /** Combines a mark and a key into the next mark. */
     static long mark(long from, long key) {
         long h = (from ^ key) * SPREAD;
-        return h ^ h >>> 32 | 1L << TAG;
+        return (h ^ h >>> 32) | 1L << TAG;
     }
 
     /** Returns whether the table mostly fits into the CPU caches. */
@@ -123,7 +123,7 @@ final class SlotTable {
     }
 
     static int place(int slots, long mark) {
-        return (int) ((mark & 0xFFFFFFFFL) * slots >>> 32);
+        return (int) (((mark & 0xFFFFFFFFL) * slots) >>> 32);
     }
 
     /** Returns the next index, wrapping around. */
@@ -147,7 +147,7 @@ final class SlotTable {
         int place = place(part, mark);
         long first = slot(part, place);
         long second = slot(part, next(part, place));
-        return first ^ (first ^ second) & different(first, mark);
+        return first ^ ((first ^ second) & different(first, mark));
     }
 
     /**
@@ -159,8 +159,8 @@ final class SlotTable {
         int place = place(part, mark) & -likely;
         long first = slot(part, place);
         long second = slot(part, next(part, place));
-        int further = 1 - reach(first) >> 31;
-        return first ^ (first ^ second & further) & different(first, mark);
+        int further = (1 - reach(first)) >> 31;
+        return first ^ ((first ^ (second & further)) & different(first, mark));
     }
 
     /** Returns all ones if the tags differ, else 0. */
@@ -211,7 +211,7 @@ final class SlotTable {
 
     /** Returns whether a slot is the only one with the mark's tag in its probe sequence. */
     static boolean certain(long slot, long mark) {
-        return ((slot ^ mark) >>> TAG | slot & ALIKE) == 0;
+        return ((slot ^ mark) >>> TAG | (slot & ALIKE)) == 0;
     }
 
     /** Adds an id that is not yet under this mark. */
@@ -248,12 +248,12 @@ final class SlotTable {
         int distance = at - place + (at < place ? part.length : 0);
         long before = part[place];
         int reach = Math.max(reach(before), Math.min(distance + 1, FAR));
-        long reaching = before & ~REACHES | (long) reach << REACH;
+        long reaching = (before & ~REACHES) | (long) reach << REACH;
         if (at == place) {
-            SLOT.setRelease(part, at, word | reaching & REACHES);
+            SLOT.setRelease(part, at, word | (reaching & REACHES));
         } else {
             SLOT.setRelease(part, place, reaching);
-            SLOT.setRelease(part, at, word | part[at] & REACHES);
+            SLOT.setRelease(part, at, word | (part[at] & REACHES));
         }
     }
 
@@ -273,7 +273,7 @@ final class SlotTable {
     void replace(long mark, int before, int after, int hint) {
         long[] part = parts[index(mark)];
         int at = find(part, mark, before);
-        SLOT.setRelease(part, at, word(mark, after, hint) | part[at] & (ALIKE | REACHES));
+        SLOT.setRelease(part, at, word(mark, after, hint) | (part[at] & (ALIKE | REACHES)));
     }
 
     /** Returns whether an id is present. */
@@ -286,7 +286,7 @@ final class SlotTable {
         long[] part = parts[index(mark)];
         int at = find(part, mark, id);
         if (at >= 0) {
-            SLOT.setRelease(part, at, word(mark, id, hint) | part[at] & (ALIKE | REACHES));
+            SLOT.setRelease(part, at, word(mark, id, hint) | (part[at] & (ALIKE | REACHES)));
         }
     }
 
@@ -309,7 +309,7 @@ final class SlotTable {
                 used[p]--;
             }
         } else {
-            SLOT.setRelease(part, at, TOMBSTONE | part[at] & REACHES);
+            SLOT.setRelease(part, at, TOMBSTONE | (part[at] & REACHES));
         }
         if (filter.exists()) {
             filter.remove(p, mark, part);
@@ -427,7 +427,7 @@ final class SlotTable {
 
     private static void copy(long slot, long mark, long[] to) {
         long alike = markAlike(to, mark);
-        put(to, mark, free(to, mark), slot & ~(ALIKE | REACHES) | alike);
+        put(to, mark, free(to, mark), (slot & ~(ALIKE | REACHES)) | alike);
     }
 
     /**

@@ -39,11 +39,11 @@ final class TailMatcher {
         for (int i = 0; i < count; i++) {
             int head = chunk[base];
             int segment = NodeSlab.whole(chunk, base, index);
-            long isLiteral = SegmentTable.HASH - segment >> 31;
+            int isLiteral = (SegmentTable.HASH - segment) >> 31;
             int hashed = head >>> HASHED & 1;
             long different =
-                    (NodeSlab.tail(head) ^ rest) & hashed - 1
-                            | (segments.key(segment) ^ key) & isLiteral & compared;
+                    ((NodeSlab.tail(head) ^ rest) & hashed - 1)
+                            | ((segments.key(segment) ^ key) & isLiteral & compared);
             candidates[n] = first + i;
             n += (int) ((different | -different) >>> 63) ^ 1;
             base += width;
@@ -123,7 +123,7 @@ final class TailMatcher {
     /** Returns whether a narrow record has at most this many segments. */
     private static boolean isAsLong(int[] chunk, int base, int length) {
         return length == NodeSlab.WHOLE
-                || length < NodeSlab.WHOLE && NodeSlab.whole(chunk, base, length) == 0;
+                || (length < NodeSlab.WHOLE && NodeSlab.whole(chunk, base, length) == 0);
     }
 
     /*

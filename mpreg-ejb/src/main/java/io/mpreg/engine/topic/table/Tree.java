@@ -67,7 +67,7 @@ final class Tree {
 
     /** Encodes a reference to adjacent leaves. */
     static int leaves(int first, int count) {
-        return first | LEAF | count - 1 << MORE;
+        return first | LEAF | (count - 1) << MORE;
     }
 
     static boolean isLeaf(int reference) {
@@ -300,11 +300,13 @@ final class Tree {
     }
 
     /** Starts a change. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is only one writer.
     void begin() {
         version++;
     }
 
     /** Completes a change. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is only one writer.
     void end() {
         levels.rest();
         version++;
@@ -318,7 +320,7 @@ final class Tree {
         if (withEdge && isPassed(nodes.parent(node))) {
             levels.keep();
         }
-        epochs.retire(node << ID | count - 1 << SEVERAL | (withEdge ? PURGE : 0));
+        epochs.retire(node << ID | (count - 1) << SEVERAL | (withEdge ? PURGE : 0));
     }
 
     /** Drops a reference to a segment. */

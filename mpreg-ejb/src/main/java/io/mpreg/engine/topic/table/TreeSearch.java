@@ -260,7 +260,7 @@ final class TreeSearch {
                 path.marks[next] = SlotTable.mark(path.marks[edge], SegmentKeys.HASH);
                 path.links[next] =
                         SearchPath.link(
-                                edge, taken, SearchPath.HASH | (int) link & SearchPath.BELOW);
+                                edge, taken, SearchPath.HASH | ((int) link & SearchPath.BELOW));
                 long child = child(topic, parts, next);
                 path.slots[next] = child | SlotTable.ALIKE;
                 if (Tree.isLeaf(SlotTable.id(child))) {

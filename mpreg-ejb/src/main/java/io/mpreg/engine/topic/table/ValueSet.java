@@ -61,6 +61,7 @@ final class ValueSet {
         return true;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is only one writer.
     boolean remove(Object value) {
         int at = find(value);
         if (at < 0) {

@@ -34,7 +34,7 @@ final class VisitedNodes {
     }
 
     private static boolean put(int[] cells, int node) {
-        int at = node * 0x9E3779B9 >>> 8 & cells.length - 1;
+        int at = (node * 0x9E3779B9) >>> 8 & cells.length - 1;
         while (cells[at] != 0) {
             if (cells[at] == node) {
                 return false;
