@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -103,8 +104,9 @@ public final class Tickets<T> {
     }
 
     private void expire(long now) {
+        long lifetime = TimeUnit.NANOSECONDS.convert(settings.lifetime());
         Iterator<Unused<T>> oldest = unused.values().iterator();
-        while (oldest.hasNext() && now - oldest.next().issued() >= settings.lifetime().toNanos()) {
+        while (oldest.hasNext() && now - oldest.next().issued() >= lifetime) {
             oldest.remove();
             count(Outcome.EXPIRED);
         }

@@ -3,6 +3,7 @@ package io.mpreg.engine.time;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -27,12 +28,16 @@ public final class ThreadTimers implements Timers, AutoCloseable {
 
     @Override
     public Timer schedule(Duration delay, Runnable task) {
-        if (executor.isShutdown()) {
+        try {
+            ScheduledFuture<?> due =
+                    executor.schedule(
+                            () -> run(task),
+                            TimeUnit.NANOSECONDS.convert(delay),
+                            TimeUnit.NANOSECONDS);
+            return () -> due.cancel(false);
+        } catch (RejectedExecutionException closed) {
             return () -> false;
         }
-        ScheduledFuture<?> due =
-                executor.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-        return () -> due.cancel(false);
     }
 
     @Override
