@@ -1,7 +1,7 @@
 package io.mpreg.api.cache;
 
 /**
- * What an atomic operation does with an entry.
+ * The atomic operations on an entry.
  *
  * @since 0.1
  */
@@ -10,9 +10,9 @@ public enum AtomicOperation {
     TEST_AND_SET,
     /** Writes if there is an entry and it equals the expected value. */
     COMPARE_AND_SET,
-    /** Adds the given number, 1 unless given; a missing entry counts as 0. */
+    /** Adds the given number, 1 by default; a missing entry counts as 0. */
     INCREMENT,
-    /** Subtracts the given number, 1 unless given; a missing entry counts as 0. */
+    /** Subtracts the given number, 1 by default; a missing entry counts as 0. */
     DECREMENT,
     /** Adds at the end of a string or list; a missing entry counts as empty. */
     APPEND,

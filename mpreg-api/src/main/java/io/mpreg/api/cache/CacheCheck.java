@@ -5,14 +5,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the nodes have of a region, compared with the node that was asked.
+ * The result of {@link CacheClient#check}. A node has no peers in this version, so the result lists
+ * one node and no differences.
  *
- * @param keys how many keys were compared: all that any node has, as far as it is known
- * @param differences where a node differs now, after a repair if there was one; at most 1000
- * @param more whether there may be more differences than are listed
- * @param repaired how many keys differed and do not any more
- * @param nodes how many entries each node that answered has, by its name
- * @param silent the nodes that did not answer in time
+ * @param keys the number of keys compared
+ * @param differences the differences that remain after any repair; at most 1000
+ * @param more whether the list of differences may be incomplete
+ * @param repaired the number of keys that no longer differ
+ * @param nodes the number of entries on each node that replied, by node name
+ * @param silent the nodes that did not reply in time
  * @since 0.1
  */
 public record CacheCheck(
@@ -28,7 +29,7 @@ public record CacheCheck(
         silent = Set.copyOf(silent);
     }
 
-    /** Whether all answered and no difference is known. */
+    /** Returns whether all nodes replied and no difference is known. */
     public boolean agrees() {
         return silent.isEmpty() && differences.isEmpty() && !more;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One region of the cache.
+ * A client of one cache region. The region lives in the memory of one node.
  *
  * <pre>{@code
  * CacheClient airports = mpreg.cache("airports");
@@ -21,50 +21,50 @@ import org.jspecify.annotations.Nullable;
  * airports.invalidateTag("faa");
  * }</pre>
  *
- * <p>Keys are strings; split at dots they are segments, which patterns match. Values may be null: a
- * cached null is an entry whose value is JSON null.
+ * <p>Keys are strings of 1 to 512 characters. Dots separate the segments that patterns match.
+ * Values may be null: a cached null is an entry whose value is JSON null.
  *
- * <p>The region appears with its first write, with default settings unless {@link #configure} came
- * before; reading one that is not there finds nothing. Keys have 1 to 512 characters.
+ * <p>The first write creates the region with default settings, unless {@link #configure} was called
+ * before. Reading a region that does not exist finds nothing.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Each operation on one key is atomic.
- * Once an invalidation has returned, nobody on the same node reads what it dropped, nor the result
- * of a load that began before it, except those who waited for that load already.
+ * <p><b>Threads.</b> Thread-safe. Each operation on one key is atomic. After an invalidation
+ * returns, no caller reads a dropped entry. The result of a load that began earlier reaches only
+ * the callers that were already waiting for it.
  *
- * <p><b>Transactions.</b> None: what is written is there at once and stays if the caller's
- * transaction rolls back.
+ * <p><b>Transactions.</b> None: a write is visible at once and stays if the caller's transaction
+ * rolls back.
  *
- * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} for a key, pattern, operation or
- * argument that cannot be, {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} for a region too many or a
+ * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} for an invalid key, pattern,
+ * operation or argument; {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} for too many regions or a
  * value larger than its whole region.
  *
  * @since 0.1
  */
 public interface CacheClient {
 
-    /** The region's name. */
+    /** Returns the region's name. */
     String region();
 
     /**
-     * Settles how the region works.
+     * Creates the region with these settings.
      *
-     * @return false if it exists already; nothing changes then
+     * @return false if the region already exists, in which case nothing changes
      */
     boolean configure(RegionSpec spec);
 
-    /** The entry of a key, if there is one. */
+    /** Returns the value of a key, or empty if it has no entry. */
     Optional<Value> get(String key);
 
-    /** The value of a key converted; empty if there is no entry or its value is null. */
+    /** Returns the value of a key as a type, or empty if there is no entry or its value is null. */
     <T> Optional<T> get(String key, Class<T> type);
 
-    /** The entry of a key and what is known about it; not counted as a read. */
+    /** Returns the entry of a key with its metadata. The call does not count as a read. */
     Optional<CacheEntry> entry(String key);
 
     /**
-     * The value of a key; if there is none, it is loaded and kept. Of several callers that miss at
-     * the same time one loads, on its own thread, and all get its value. It is not kept if the key
-     * was written or invalidated meanwhile, or if loading failed.
+     * Returns the value of a key, loading and storing it on a miss. If several callers miss at
+     * once, one loads on its own thread and all get its value. Nothing is stored if the load fails,
+     * or if the key is written or invalidated meanwhile.
      *
      * @throws io.mpreg.api.MpregException {@link io.mpreg.api.ErrorCode#EXECUTION_FAILED} with the
      *     loader's exception as its cause, or if the load would wait for itself; {@link
@@ -73,9 +73,9 @@ public interface CacheClient {
     <T> @Nullable T getOrLoad(String key, Class<T> type, CacheLoader<T> loader, PutOptions options);
 
     /**
-     * The value of a key; if there is none, its place is reserved for one that the caller computes,
-     * for values that come later or on another thread. The value is not kept if the key was
-     * written, removed or invalidated since.
+     * Returns the value of a key or, on a miss, a reservation for a value that the caller computes
+     * later or on another thread. That value is not stored if the key is written, removed or
+     * invalidated meanwhile.
      *
      * <pre>{@code
      * CacheLookup found = prices.getOrReserve("apple", PutOptions.NONE);
@@ -89,15 +89,14 @@ public interface CacheClient {
      *         }));
      * }</pre>
      *
-     * <p>Several callers may hold a place of the same key; the first value is kept. A client over a
-     * connection has at most 1024 places at a time, each for at most ten minutes: the oldest go
-     * first, and what is computed for them is not kept.
+     * <p>Several callers may reserve the same key; the first value is stored. A connection holds at
+     * most 1024 reservations, each for at most ten minutes. The oldest ones end first, and their
+     * values are not stored.
      *
-     * <p>A client whose node does not know reservations, or that is not part of MPREG, keeps the
-     * value if there is no other.
+     * <p>If the node does not support reservations, or the client is not one of MPREG's, the value
+     * is stored whenever the key has no entry.
      *
-     * @param options how the value is to be kept, and by which tags and keys it can be invalidated
-     *     from now on
+     * @param options the options of the entry; its tags and dependencies apply from this call on
      */
     default CacheLookup getOrReserve(String key, PutOptions options) {
         Optional<Value> value = get(key);
@@ -109,7 +108,7 @@ public interface CacheClient {
                                 new UnguardedReservation(this, key, options, new AtomicBoolean())));
     }
 
-    /** Whether there is an entry; not counted as a read. */
+    /** Returns whether there is an entry; not counted as a read. */
     boolean contains(String key);
 
     /** Writes an entry. */
@@ -121,38 +120,35 @@ public interface CacheClient {
     PutReceipt put(String key, @Nullable Object value, PutOptions options);
 
     /**
-     * Removes an entry and what depends on it.
+     * Removes an entry and its dependents.
      *
-     * @return whether there was one
+     * @return whether the key had an entry
      */
     boolean remove(String key);
 
-    /** Drops an entry and what depends on it, on every node; returns how many went here. */
+    /** Invalidates an entry and its dependents; returns the number of entries dropped. */
     int invalidate(String key);
 
     /**
-     * Drops the entries whose keys match a pattern, and what depends on them; returns how many went
-     * here. Dots part a key into segments, which may hold anything else, such as spaces, and may be
-     * empty: {@code customers.*.orders} matches {@code customers.Ann Lee.orders}. {@code *} stands
-     * for one segment and {@code #} for any number.
+     * Invalidates the entries whose keys match a pattern, and their dependents; returns the number
+     * of entries dropped. {@code *} matches one segment and {@code #} any number. Segments may be
+     * empty and may hold any character but a dot: {@code customers.*.orders} matches {@code
+     * customers.Ann Lee.orders}.
      */
     int invalidatePattern(String pattern);
 
-    /** Drops the entries with a tag, and what depends on them; returns how many went here. */
+    /** Invalidates the entries with a tag and their dependents; returns the number dropped. */
     int invalidateTag(String tag);
 
-    /**
-     * Drops everything that depends on a key, through any number of steps; the entry of the key
-     * itself stays.
-     */
+    /** Invalidates the direct and indirect dependents of a key. The key's own entry stays. */
     int invalidateDependency(String key);
 
     /**
-     * Changes an entry atomically; it keeps its time to live, tags and dependencies. Values of JSON
-     * are compared by what they say: 1 equals 1.0, and the order of fields does not matter.
+     * Changes an entry atomically, keeping its time to live, tags and dependencies. JSON is
+     * compared by value: 1 equals 1.0, and field order does not matter.
      *
-     * @param expected what the entry must be, for the operations that compare
-     * @param value what to write or add
+     * @param expected the expected value, for operations that compare
+     * @param value the value to write or add
      */
     AtomicResult atomic(
             String key,
@@ -161,8 +157,7 @@ public interface CacheClient {
             @Nullable Object value);
 
     /**
-     * As {@link #atomic}, for who needs neither of the two values: over a connection they stay
-     * where they are, however long they are.
+     * Works like {@link #atomic}, but does not send the old and new values back over a connection.
      *
      * @return whether the entry was written
      */
@@ -175,27 +170,27 @@ public interface CacheClient {
     }
 
     /**
-     * Works on an entry that is a data structure; a missing entry is an empty one. The structures
-     * are plain JSON: SET, LIST, QUEUE and STACK arrays, MAP an object, COUNTER a number,
-     * SORTED_SET an array of {@code {"member", "score"}}.
+     * Applies an operation to a data structure; a missing entry counts as empty. Structures are
+     * plain JSON: SET, LIST, QUEUE and STACK are arrays, MAP is an object, COUNTER is a number, and
+     * SORTED_SET is an array of {@code {"member", "score"}}.
      *
-     * @param operation one of the type's operations, such as {@code add}
-     * @param arguments by name, such as {@code value}, {@code index}, {@code field}
+     * @param operation one of the {@link StructureType}'s operations, such as {@code add}
+     * @param arguments the named arguments, such as {@code value}, {@code index} or {@code field}
      */
     StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments);
 
     /**
-     * Some of the keys, in their order. A key that is there all the time is seen exactly once over
-     * all pages, whatever happens to others.
+     * Returns a page of keys in sorted order. A key that exists throughout the scan appears exactly
+     * once.
      *
-     * @param pattern as for {@link #invalidatePattern}; {@code #} for all
-     * @param limit how many at the most, at least 1
-     * @param cursor where the page before ended; empty to start
+     * @param pattern as for {@link #invalidatePattern}; {@code #} matches all keys
+     * @param limit the page size, at least 1
+     * @param cursor the cursor of the previous page; empty for the first page
      */
     ScanPage scan(String pattern, int limit, Optional<String> cursor);
 
-    /** The entries that there are of these keys, by key, in the order of the keys. */
+    /** Returns the values of the keys that have an entry, in the given order. */
     default Map<String, Value> getAll(Collection<String> keys) {
         Map<String, Value> found = new LinkedHashMap<>();
         keys.forEach(key -> get(key).ifPresent(value -> found.put(key, value)));
@@ -203,8 +198,8 @@ public interface CacheClient {
     }
 
     /**
-     * The values of these keys, in the order of the keys; those that are missing are loaded one by
-     * one and kept, as by {@link #getOrLoad}.
+     * Returns the values of the keys in the given order, loading missing ones one at a time with
+     * {@link #getOrLoad}.
      */
     default <T> Map<String, @Nullable T> getOrLoadAll(
             Collection<String> keys, Class<T> type, CacheLoader<T> loader, PutOptions options) {
@@ -214,9 +209,8 @@ public interface CacheClient {
     }
 
     /**
-     * Loads the entries of those keys that have none, several at the same time; what loading and
-     * keeping them means is as with {@link #getOrLoad}. Keys for which that fails are in the result
-     * and keep no other from being loaded. The stage ends when all keys are done.
+     * Loads the missing keys in parallel, each as by {@link #getOrLoad}. A key that fails is listed
+     * in the result and does not stop the others. The stage completes when all keys are done.
      *
      * <pre>{@code
      * airports.warm(busiest, Airport.class, this::search,
@@ -224,11 +218,11 @@ public interface CacheClient {
      *         .thenAccept(end -> log(end.loaded() + " loaded, " + end.failures()));
      * }</pre>
      *
-     * <p>The stage fails with an {@link io.mpreg.api.MpregException} if the cache itself does, or
-     * {@code UNAVAILABLE} if no thread takes the loader. Nobody is to wait for it on one of the
-     * client's threads for callbacks.
+     * <p>The stage fails with an {@link io.mpreg.api.MpregException} if the cache itself fails, or
+     * with {@code UNAVAILABLE} if the executor accepts no task. Do not wait for it on one of the
+     * client's callback threads.
      *
-     * @param keys in which order they begin; each counts once
+     * @param keys the keys in the order their loads start; duplicates are ignored
      */
     default <T> CompletionStage<WarmUp> warm(
             Collection<String> keys, Class<T> type, CacheLoader<T> loader, WarmOptions options) {
@@ -236,42 +230,24 @@ public interface CacheClient {
     }
 
     /**
-     * Fetches what another node has of this region, if it is {@link RegionSpec.Mode#REPLICATED}: a
-     * node gets that by itself when it joins; this also brings back what had to make room here.
-     * Nodes are asked one after the other until one answers.
+     * Fetches the entries of a {@link RegionSpec.Mode#REPLICATED} region from a peer. A node has no
+     * peers in this version, so nothing is fetched and the result names no peer.
      *
-     * <pre>{@code
-     * sessions.configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
-     * sessions.warmFromPeers().thenAccept(end -> log(end.fetched() + " from " + end.peer()));
-     * }</pre>
-     *
-     * <p>The stage fails with {@link io.mpreg.api.ErrorCode#BAD_REQUEST} if the node does not have
-     * the region or it is of another mode, whose entries are each node's own; with {@link
-     * io.mpreg.api.ErrorCode#TIMED_OUT} if there are other nodes and none answers in time.
+     * <p>The stage fails with {@link io.mpreg.api.ErrorCode#BAD_REQUEST} if the region does not
+     * exist or has another mode.
      */
     CompletionStage<PeerWarmUp> warmFromPeers();
 
     /**
-     * Compares the entries of this region on all nodes. In a {@link RegionSpec.Mode#REPLICATED}
-     * region all are to have the same; in an {@link RegionSpec.Mode#INVALIDATION} region each has
-     * copies of its own, but of one key the same; a {@link RegionSpec.Mode#LOCAL} region is not
-     * compared. What is on its way between nodes counts as a difference.
+     * Compares this region with its copies on the node's peers. A node has no peers in this
+     * version, so the result counts the node's own entries and always {@linkplain CacheCheck#agrees
+     * agrees}.
      *
-     * <pre>{@code
-     * prices.check(true).thenAccept(found -> {
-     *     if (!found.agrees()) {
-     *         log(found.repaired() + " repaired, but " + found.differences());
-     *     }
-     * });
-     * }</pre>
-     *
-     * @param repair whether to mend what differs: replicated nodes exchange what they have; copies
-     *     that differ are invalidated on all nodes. What had to make room on a node is missing
-     *     there still
+     * @param repair whether to repair differences; has no effect without peers
      */
     CompletionStage<CacheCheck> check(boolean repair);
 
-    /** Writes entries, one after the other; returns how many were stored. */
+    /** Writes entries one at a time; returns the number stored. */
     default int putAll(Map<String, ?> values, PutOptions options) {
         int stored = 0;
         for (Map.Entry<String, ?> entry : values.entrySet()) {
@@ -280,7 +256,7 @@ public interface CacheClient {
         return stored;
     }
 
-    /** Removes entries and what depends on them; returns how many of these keys there were. */
+    /** Removes entries and their dependents; returns the number of given keys that had an entry. */
     default int removeAll(Collection<String> keys) {
         int removed = 0;
         for (String key : keys) {
@@ -289,21 +265,20 @@ public interface CacheClient {
         return removed;
     }
 
-    /** Removes all entries and what depends on them; returns how many went from this region. */
+    /** Removes all entries and their dependents; returns the number removed from this region. */
     long clear();
 
     /**
-     * Removes the region with its entries and settings, on all nodes, and what depends on its
-     * entries. The next write makes it anew, with default settings unless {@link #configure} came
-     * before.
+     * Removes the region with its settings, its entries and their dependents. The next write
+     * creates it again with default settings, unless {@link #configure} is called first.
      *
-     * @return whether this node had it
+     * @return whether the region existed
      */
     default boolean removeRegion() {
         throw MpregException.of(
                 ErrorCode.BAD_REQUEST, "this cache cannot remove region '" + region() + "'");
     }
 
-    /** The counts of the region. */
+    /** Returns the region's statistics. */
     CacheStats stats();
 }

@@ -3,22 +3,23 @@ package io.mpreg.api.cache;
 import java.util.Objects;
 
 /**
- * Where one node's entry of a key is not that of another, as {@link CacheClient#check} finds.
+ * A key that differs between two nodes. {@link CacheClient#check} reports none in this version,
+ * because a node has no peers.
  *
  * @param key the key
- * @param kind what is different about it
- * @param node the other node that was compared with the one that was asked
+ * @param kind the kind of difference
+ * @param node the peer that differs from the queried node
  * @since 0.1
  */
 public record CacheDifference(String key, Kind kind, String node) {
 
-    /** What is different. */
+    /** The kinds of difference. */
     public enum Kind {
-        /** Both have an entry, but not the same. */
+        /** The nodes have different entries. */
         VALUE,
-        /** The node that was asked does not have it. */
+        /** The queried node has no entry. */
         MISSING_HERE,
-        /** The other node does not have it. */
+        /** The peer has no entry. */
         MISSING_THERE
     }
 

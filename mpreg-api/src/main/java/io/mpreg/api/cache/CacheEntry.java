@@ -3,7 +3,7 @@ package io.mpreg.api.cache;
 import io.mpreg.api.Value;
 
 /**
- * An entry with what the region knows about it.
+ * The value of an entry with its metadata.
  *
  * @since 0.1
  */

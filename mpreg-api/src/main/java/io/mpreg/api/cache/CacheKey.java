@@ -11,11 +11,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes keys of values. Each value is one segment of a key: letters, digits and {@code _ - : / @ +
- * =} stand for themselves, everything else is percent-escaped; an empty text is {@code %}, null is
- * {@code %null}. A number is its digits, the same for {@code 1}, {@code 1.0} and {@code 1e0}.
- * Records, lists and maps of JDK values are written as JSON, fields in the order of their names. A
- * key that would be longer than 512 characters is replaced by a digest of itself.
+ * Builds cache keys from values, one segment per value. Letters, digits and {@code _ - : / @ + =}
+ * are kept, and all other characters are percent-escaped. An empty string becomes {@code %} and
+ * null becomes {@code %null}. The numbers {@code 1}, {@code 1.0} and {@code 1e0} give the same
+ * segment. Records, lists and maps of JDK values are written as JSON with fields sorted by name. A
+ * key longer than 512 characters is replaced by its digest.
  *
  * <pre>{@code
  * CacheKey.of("eu", 17)        // eu.17
@@ -33,7 +33,7 @@ public final class CacheKey {
 
     private CacheKey() {}
 
-    /** The key of these values, one segment each. */
+    /** Returns the key of these values, one segment each. */
     public static String of(@Nullable Object... parts) {
         StringBuilder key = new StringBuilder();
         for (int i = 0; i < parts.length; i++) {
@@ -43,17 +43,17 @@ public final class CacheKey {
     }
 
     /**
-     * A value as one segment.
+     * Converts a value to one segment.
      *
      * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#CONVERSION} if it is
-     *     no JDK value and no record
+     *     neither a JDK value nor a record
      */
     public static String segment(@Nullable Object value) {
         Object held = value instanceof Optional<?> optional ? optional.orElse(null) : value;
         return held == null ? "%null" : escaped(text(held));
     }
 
-    /** A value as text, as it stands in a tag. */
+    /** Converts a value to the unescaped text used in tags. */
     public static String text(@Nullable Object value) {
         return value == null
                 ? "null"
@@ -72,7 +72,7 @@ public final class CacheKey {
                 : json;
     }
 
-    /** The key itself, or a digest of it if it is too long. */
+    /** Returns the key itself, or a digest of it if it is too long. */
     public static String bounded(String key) {
         if (key.length() <= LONGEST) {
             return key;

@@ -10,6 +10,6 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface CacheLoader<T> {
 
-    /** Computes the value; null is a value too. */
+    /** Computes the value, which may be null. */
     @Nullable T load(String key) throws Exception;
 }

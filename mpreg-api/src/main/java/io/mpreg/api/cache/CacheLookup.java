@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a key has, and the place for what it is to have.
+ * The result of {@link CacheClient#getOrReserve}.
  *
- * @param value the value; empty if there is none
- * @param reservation the place of the value that the caller is to compute; with a value if that is
- *     older than {@link RegionSpec#refreshAfter()} and nobody else loads it anew
+ * @param value the value; empty on a miss
+ * @param reservation present if the caller should compute a value: on a miss, or if the value is
+ *     older than {@link RegionSpec#refreshAfter()} and no other caller is refreshing it
  * @since 0.1
  */
 public record CacheLookup(Optional<Value> value, Optional<CacheReservation> reservation) {

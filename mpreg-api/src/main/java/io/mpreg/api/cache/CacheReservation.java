@@ -3,35 +3,35 @@ package io.mpreg.api.cache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a value that its holder is about to compute, on whichever thread and however late.
- * Nobody waits for it. See {@link CacheClient#getOrReserve}.
+ * A key reserved for a value that the holder computes later, on any thread. Other callers do not
+ * wait for it. See {@link CacheClient#getOrReserve}.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
 public interface CacheReservation extends AutoCloseable {
 
     /**
-     * The same for places of one key if the key was not written, removed or invalidated between
-     * their reservations: what is computed for one of them is good for all.
+     * Returns an id shared by the reservations of a key with no write, removal or invalidation
+     * between them. A value computed for one of them is valid for all.
      */
     String generation();
 
-    /** Writes the value as it was said when the place was reserved. */
+    /** Writes the value with the options of the reservation. */
     boolean keep(@Nullable Object value);
 
     /**
-     * Writes the value, unless the key was written, removed or invalidated since the place was
-     * reserved. It can be called once.
+     * Writes the value, unless the key was written, removed or invalidated since the reservation.
+     * Only the first value counts.
      *
-     * @param options how the value is kept; invalidations of the tags and dependencies count that
-     *     were given when the place was reserved
-     * @return whether it was written
+     * @param options the options of the entry; until this call, invalidations match the tags and
+     *     dependencies of the reservation
+     * @return whether the value was written
      */
     boolean keep(@Nullable Object value, PutOptions options);
 
-    /** Gives the place up; nothing happens if the value was written. */
+    /** Releases the reservation; has no effect if the value was written. */
     @Override
     void close();
 }

@@ -1,14 +1,14 @@
 package io.mpreg.api.cache;
 
 /**
- * The counts of a region since its node started.
+ * The statistics of a region since it was created.
  *
- * @param hitRate hits in proportion to reads, 0 to 1; 0 when there are none
- * @param size entries held now
- * @param bytes bytes of values held now
- * @param evictions entries that had to make room
- * @param memoryEvictions how many of these because the node was short of memory, and not for the
- *     limits of the region
+ * @param hitRate hits divided by reads, from 0 to 1; 0 without reads
+ * @param size the current number of entries
+ * @param bytes the current size of the values
+ * @param evictions the number of entries evicted
+ * @param memoryEvictions the evictions caused by the node's memory budget rather than the region's
+ *     capacity
  * @since 0.1
  */
 public record CacheStats(
@@ -24,7 +24,7 @@ public record CacheStats(
         long invalidations,
         long memoryEvictions) {
 
-    /** Counts without evictions for want of memory. */
+    /** Creates statistics without memory evictions. */
     public CacheStats(
             long hits,
             long misses,

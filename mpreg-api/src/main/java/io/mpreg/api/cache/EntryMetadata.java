@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a region knows about an entry.
+ * The metadata of an entry.
  *
- * @param version goes up with every write of the key, not always by one
- * @param createdAt when it was written
- * @param hits how often it was read
- * @param timeLeft how long it still lives, if it ends
- * @param tags the words by which it can be invalidated
- * @param cost what computing it cost
+ * @param version increases with every write of the key, not always by one
+ * @param createdAt the time of the write
+ * @param hits the number of reads
+ * @param timeLeft the time until the entry expires, if it does
+ * @param tags the tags that can invalidate the entry
+ * @param cost the time it took to compute the value
  * @since 0.1
  */
 public record EntryMetadata(

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A region of the cache whose keys and values have types.
+ * A cache region with typed keys and values.
  *
  * <pre>{@code
  * @Inject @Region("prices") MpregCache<String, Price> prices;
@@ -16,13 +16,12 @@ import org.jspecify.annotations.Nullable;
  * Price price = prices.getOrLoad("apple", this::calculate);
  * }</pre>
  *
- * <p>A key that is a {@code String} is the region's key as it is; any other is made one by {@link
- * CacheKey}.
+ * <p>A {@code String} key is used unchanged; {@link CacheKey} converts other keys.
  *
- * <p>Threads, transactions and failures are those of {@link CacheClient}.
+ * <p>See {@link CacheClient} for threads, transactions and failures.
  *
- * @param <K> a JDK value or a record of them
- * @param <V> what values are converted to
+ * @param <K> the key type: a JDK value or a record of JDK values
+ * @param <V> the value type
  * @since 0.1
  */
 public interface MpregCache<K, V> {
@@ -31,47 +30,47 @@ public interface MpregCache<K, V> {
     @FunctionalInterface
     interface Loader<K, V> {
 
-        /** Computes the value; null is a value too. */
+        /** Computes the value, which may be null. */
         @Nullable V load(K key) throws Exception;
     }
 
-    /** A view of a region. */
+    /** Returns a typed view of a region. */
     static <K, V> MpregCache<K, V> of(CacheClient region, Class<V> type) {
         return of(region, (Type) type);
     }
 
     /**
-     * A view of a region.
+     * Returns a typed view of a region.
      *
-     * @param type what values are converted to; may be generic
+     * @param type the value type, which may be generic
      */
     static <K, V> MpregCache<K, V> of(CacheClient region, Type type) {
         return new TypedCache<>(region, type);
     }
 
-    /** The region without types, for everything else. */
+    /** Returns the untyped client, which has the remaining operations. */
     CacheClient region();
 
-    /** The value of a key; empty if there is no entry or its value is null. */
+    /** Returns the value of a key; empty if there is no entry or its value is null. */
     Optional<V> get(K key);
 
-    /** The values of those keys that have one that is not null. */
+    /** Returns the non-null values of the given keys. */
     Map<K, V> getAll(Collection<? extends K> keys);
 
-    /** The value of a key; if there is none, it is loaded and kept. */
+    /** Returns the value of a key, loading and storing it on a miss. */
     default @Nullable V getOrLoad(K key, Loader<? super K, ? extends V> loader) {
         return getOrLoad(key, loader, PutOptions.NONE);
     }
 
     /**
-     * The value of a key; if there is none, it is loaded and kept, see {@link
+     * Returns the value of a key, loading and storing it on a miss; see {@link
      * CacheClient#getOrLoad}.
      */
     @Nullable V getOrLoad(K key, Loader<? super K, ? extends V> loader, PutOptions options);
 
     /**
-     * Loads the values of those keys that have none, several at the same time, see {@link
-     * CacheClient#warm}. The result names keys as the region has them.
+     * Loads the missing keys in parallel; see {@link CacheClient#warm}. The result lists keys in
+     * their string form.
      *
      * <pre>{@code
      * void atStart(@Observes @Initialized(ApplicationScoped.class) Object event) {
@@ -84,7 +83,7 @@ public interface MpregCache<K, V> {
             Loader<? super K, ? extends V> loader,
             WarmOptions options);
 
-    /** Whether there is an entry, also one whose value is null. */
+    /** Returns whether the key has an entry, even one with a null value. */
     boolean containsKey(K key);
 
     /** Writes an entry. */
@@ -106,24 +105,24 @@ public interface MpregCache<K, V> {
     boolean putIfAbsent(K key, @Nullable V value);
 
     /**
-     * Removes an entry and what depends on it.
+     * Removes an entry and its dependents.
      *
-     * @return whether there was one
+     * @return whether the key had an entry
      */
     boolean remove(K key);
 
-    /** Drops an entry and what depends on it, on every node; returns how many went here. */
+    /** Invalidates an entry and its dependents; returns the number of entries dropped. */
     int invalidate(K key);
 
-    /** Drops the entries whose keys match a topic pattern; returns how many went here. */
+    /** Invalidates the entries whose keys match a pattern; returns the number dropped. */
     int invalidatePattern(String pattern);
 
-    /** Drops the entries with a tag; returns how many went here. */
+    /** Invalidates the entries with a tag; returns the number dropped. */
     int invalidateTag(String tag);
 
-    /** Removes all entries; returns how many. */
+    /** Removes all entries and returns their number. */
     long clear();
 
-    /** The counts of the region. */
+    /** Returns the region's statistics. */
     CacheStats stats();
 }

@@ -7,23 +7,22 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Keeps what a method of a bean returns in a region of the cache. A call whose key is there does
- * not run the method; of several calls that miss at the same time one runs it, and all get its
- * result. Exceptions are not kept. Of a {@link java.util.concurrent.CompletionStage} its value is
- * kept, of an {@code Optional} what it holds.
+ * Caches the results of a bean method. A hit does not run the method. If several calls miss at
+ * once, one runs the method and all get its result. Exceptions are not cached. For a {@link
+ * java.util.concurrent.CompletionStage} or an {@code Optional}, the contained value is cached.
  *
  * <pre>{@code
  * @MpregCached(region = "prices", key = "{order.customer.id}.{article}", ttl = "10m", tags = "list")
  * public Price price(Order order, String article) { ... }
  * }</pre>
  *
- * <p>In a key, <code>{name}</code> stands for a parameter, <code>{0}</code> for the first one, and
- * <code>{name.field.other}</code> for what record components, getters, map keys or list positions
- * lead to. Everything else stands for itself. Each value is one segment of the key, escaped as
- * {@link CacheKey} says, so that {@link CacheClient#invalidatePattern} can match it.
+ * <p>In a key, <code>{name}</code> stands for a parameter and <code>{0}</code> for the first
+ * parameter. <code>{name.field.other}</code> follows record components, getters, map keys or list
+ * positions. All other text is literal. Each value becomes one segment, escaped by {@link
+ * CacheKey}, so that {@link CacheClient#invalidatePattern} can match it.
  *
- * <p>It takes effect on calls from other beans, not from within the bean. Where no node is in reach
- * the method simply runs.
+ * <p>The annotation applies to calls from other beans, not to calls within the bean. If no node is
+ * reachable, the method runs uncached.
  *
  * @since 0.1
  */
@@ -32,21 +31,24 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface MpregCached {
 
-    /** The region. Methods whose results are of different types need different ones, or keys. */
+    /** The region name. Methods with different result types need different regions or keys. */
     String region();
 
     /** The key; empty for all parameters in their order, joined by dots. */
     String key() default "";
 
-    /** How long a result is kept, such as {@code 10m}; 0 for ever, empty for the region's time. */
+    /** The time to live, such as {@code 10m}; 0 for no limit, empty for the region's setting. */
     String ttl() default "";
 
-    /** Words by which results can be invalidated; may hold expressions. */
+    /** The tags that can invalidate a result; they may contain expressions. */
     String[] tags() default {};
 
-    /** Keys with which a result goes, of the same region or as {@code region:key}; likewise. */
+    /**
+     * The keys that a result depends on, in the same region or as {@code region:key}; they may
+     * contain expressions.
+     */
     String[] dependsOn() default {};
 
-    /** Whether a result that is null is kept too. */
+    /** Whether null results are cached. */
     boolean cacheNull() default true;
 }

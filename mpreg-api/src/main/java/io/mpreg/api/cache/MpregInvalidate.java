@@ -7,16 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Drops entries of a region when a method of a bean has returned; not when it has thrown. Of a
- * {@link java.util.concurrent.CompletionStage} the end counts.
+ * Invalidates entries after a bean method returns normally. For a {@link
+ * java.util.concurrent.CompletionStage}, its completion counts.
  *
  * <pre>{@code
  * @MpregInvalidate(region = "prices", pattern = "{order.customer.id}.#")
  * public void changed(Order order) { ... }
  * }</pre>
  *
- * <p>Expressions are those of {@link MpregCached}. Without any of the members the entry goes whose
- * key are all parameters.
+ * <p>Expressions work as in {@link MpregCached}. If only the region is given, the key consists of
+ * all parameters.
  *
  * @since 0.1
  */
@@ -28,15 +28,15 @@ public @interface MpregInvalidate {
     /** The region. */
     String region();
 
-    /** Keys whose entries go. */
+    /** The keys to invalidate. */
     String[] key() default {};
 
-    /** Topic patterns over the keys whose entries go. */
+    /** The key patterns to invalidate. */
     String[] pattern() default {};
 
-    /** Tags whose entries go. */
+    /** The tags to invalidate. */
     String[] tag() default {};
 
-    /** Whether everything goes. */
+    /** Whether to drop all entries of the region. */
     boolean all() default false;
 }

@@ -4,11 +4,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What came of fetching the entries of another node.
+ * The result of {@link CacheClient#warmFromPeers}.
  *
- * @param peer the node that gave what it has; empty if there is no other node
- * @param fetched how many entries are here now that were not, or were older
- * @param entries how many entries there are here now
+ * @param peer the node that supplied the entries; always empty in this version, because a node has
+ *     no peers
+ * @param fetched the number of entries added or updated
+ * @param entries the number of entries in the region afterwards
  * @since 0.1
  */
 public record PeerWarmUp(Optional<String> peer, long fetched, long entries) {

@@ -7,18 +7,18 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * How an entry is to be kept.
+ * The options of a cache write.
  *
- * @param timeToLive how long it lives, instead of the region's setting; 0 for ever
- * @param tags words by which it can be invalidated
- * @param dependsOn keys of the same region, or {@code region:key} of others; when one of them is
- *     removed, invalidated, evicted or expires, this entry goes too. A write over one of them
- *     leaves this entry; {@link CacheClient#invalidateDependency} is for that
- * @param cost what computing it cost; of a loaded entry, unless given, the time that loading took
- * @param ifAbsent whether an entry that is there stays
- * @param weight what the entry counts against the region's limit in bytes, instead of the bytes of
- *     its value; at least 0
- * @param quality how good the value is, for regions that keep the better of two; any number
+ * @param timeToLive overrides the region's time to live; 0 for no limit
+ * @param tags the tags that can invalidate the entry
+ * @param dependsOn keys of the same region, or {@code region:key}. The entry is dropped when one of
+ *     them is removed, invalidated, evicted or expires. Overwriting one does not drop it; call
+ *     {@link CacheClient#invalidateDependency} for that
+ * @param cost the time it took to compute the value; for a loaded entry, the load time by default
+ * @param ifAbsent whether to keep an existing entry
+ * @param weight the charge against the region's byte limit, instead of the value's size; at least 0
+ * @param quality any finite number, for {@link RegionSpec.Conflict#HIGHEST_QUALITY}; has no effect
+ *     on a node without peers
  * @since 0.1
  */
 public record PutOptions(
@@ -30,11 +30,11 @@ public record PutOptions(
         OptionalInt weight,
         double quality) {
 
-    /** Nothing special. */
+    /** The default options. */
     public static final PutOptions NONE =
             new PutOptions(Optional.empty(), Set.of(), Set.of(), Duration.ZERO, false);
 
-    /** Options of the weight of the value's bytes and no particular quality. */
+    /** Creates options with the default weight and quality. */
     public PutOptions(
             Optional<Duration> timeToLive,
             Set<String> tags,

@@ -1,10 +1,10 @@
 package io.mpreg.api.cache;
 
 /**
- * What became of a write.
+ * The result of a write.
  *
- * @param stored false if an entry was there and should stay
- * @param version the version of the entry that is there now
+ * @param stored false if {@link PutOptions#ifAbsent()} kept an existing entry
+ * @param version the version of the current entry
  * @since 0.1
  */
 public record PutReceipt(boolean stored, long version) {}

@@ -7,8 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the cache region that is injected, as an {@link MpregCache} of its types or as a {@link
- * CacheClient}.
+ * Names the cache region to inject, as an {@link MpregCache} or a {@link CacheClient}.
  *
  * <pre>{@code
  * @Inject @Region("prices") MpregCache<String, Price> prices;

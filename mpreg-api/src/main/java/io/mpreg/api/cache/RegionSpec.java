@@ -6,18 +6,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The settings of a cache region. What is left out takes the node's default.
+ * The settings of a cache region. Empty settings take the node's defaults.
  *
- * @param mode how it is kept in step with other nodes
- * @param policy which entries go first when it is full
- * @param maxEntries how many entries it holds at the most
- * @param maxBytes how many bytes of values it holds at the most
- * @param timeToLive how long an entry lives after it was written; 0 for ever
- * @param maxIdle how long an entry lives after it was last read; 0 for ever
- * @param conflict which of several values stays that were written on different nodes before either
- *     knew of the other
- * @param refreshAfter how old an entry may be before {@link CacheClient#getOrLoad} loads it anew in
- *     the background, giving the old value meanwhile; 0 for never
+ * @param mode the coordination with peers; see {@link Mode}
+ * @param policy the eviction policy
+ * @param maxEntries the capacity in entries
+ * @param maxBytes the capacity in bytes of values
+ * @param timeToLive the lifetime of an entry after its write; 0 for no limit
+ * @param maxIdle the lifetime of an entry after its last read; 0 for no limit
+ * @param conflict the rule for concurrent writes on peers; see {@link Conflict}
+ * @param refreshAfter the age at which {@link CacheClient#getOrLoad} reloads an entry in the
+ *     background and returns the old value meanwhile; 0 for never
  * @since 0.1
  */
 public record RegionSpec(
@@ -30,53 +29,61 @@ public record RegionSpec(
         Conflict conflict,
         Optional<Duration> refreshAfter) {
 
-    /** How a region is kept in step with other nodes. */
+    /**
+     * The coordination of a region with peers. A node has no peers in this version, so all modes
+     * store and drop entries alike.
+     */
     public enum Mode {
-        /** Not at all. */
+        /** No coordination. */
         LOCAL,
-        /** A write drops the copies of others. */
+        /** Each write is published on {@code mpreg.cache.coordination.invalidation.{region}}. */
         INVALIDATION,
-        /** A write reaches all. */
+        /** Each write is published on {@code mpreg.cache.coordination.replication.{region}}. */
         REPLICATED
     }
 
-    /** Which entries go first when a region is full. */
+    /** The eviction policy of a full region. */
     public enum Policy {
-        /** Those of least use by frequency and recency. */
+        /** Evicts by frequency and recency of use. */
         W_TINY_LFU,
-        /** Those not used for the longest time. */
+        /** Evicts the least recently used entry. */
         LRU,
-        /** Those used least often. */
+        /** Evicts the least frequently used entry. */
         LFU,
-        /** Those in the lowest of four segments. */
+        /** Evicts from the lowest of four LRU segments. */
         S4LRU,
-        /** Those cheap to compute again in proportion to their use and size. */
+        /** Evicts the entry that is cheapest to compute again, relative to its use and size. */
         COST_BASED,
-        /** Those that no other entry depends on. */
+        /** Evicts entries without dependents first. */
         DEPENDENCY_AWARE,
-        /** Those that end soonest. */
+        /** Evicts the entry that expires first. */
         TTL
     }
 
-    /** Which of several values stays that were written without knowing of each other. */
+    /**
+     * The rule for concurrent writes of a key on different nodes. A node has no peers in this
+     * version, so the rule is accepted and has no effect.
+     */
     public enum Conflict {
-        /** The one that was written last by the clocks of the nodes. */
+        /** The latest write wins, by the nodes' clocks. */
         LAST_WRITER_WINS,
         /**
-         * A value replaces those that its writer knew; of values whose writers did not know of each
-         * other the node's setting decides, which is the last writer unless configured.
+         * A write replaces the values its writer had seen; among concurrent writes the latest wins.
          */
         VECTOR_CLOCK,
-        /** As VECTOR_CLOCK, and then the one of the highest {@link PutOptions#quality()}. */
+        /**
+         * Like VECTOR_CLOCK, but the highest {@link PutOptions#quality()} wins among concurrent
+         * writes.
+         */
         HIGHEST_QUALITY,
         /**
-         * As VECTOR_CLOCK, and an event {@code conflict} tells the values, so that somebody writes
-         * the right one; until then the last writer's is there.
+         * Like VECTOR_CLOCK, and a {@code conflict} event lists the values so that the application
+         * can write the right one.
          */
         MANUAL
     }
 
-    /** Settings without a rule for conflicts and without refreshing. */
+    /** Creates settings with the default conflict rule and no refresh. */
     public RegionSpec(
             Mode mode,
             Policy policy,
@@ -106,7 +113,7 @@ public record RegionSpec(
         Objects.requireNonNull(refreshAfter, "refreshAfter");
     }
 
-    /** Default settings. */
+    /** Returns the default settings. */
     public static RegionSpec defaults() {
         return new RegionSpec(
                 Mode.INVALIDATION,

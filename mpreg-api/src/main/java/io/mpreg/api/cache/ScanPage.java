@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Some keys of a region.
+ * A page of a region's keys.
  *
- * @param cursor where to go on; empty if this was the last page
+ * @param cursor the cursor for the next page; empty on the last page
  * @since 0.1
  */
 public record ScanPage(List<String> keys, Optional<String> cursor) {

@@ -1,23 +1,49 @@
 package io.mpreg.api.cache;
 
 /**
- * The data structures that an entry can be.
+ * The data structure types and their operations.
  *
  * @since 0.1
  */
 public enum StructureType {
-    /** add, remove, contains, members, size, clear. */
+    /**
+     * A set. {@code add}, {@code remove} and {@code contains} return whether the value was added,
+     * removed or found; {@code members} lists the values; {@code size} and {@code clear} return a
+     * count.
+     */
     SET,
-    /** append, prepend, insert, get, remove, pop, slice, size, clear. */
+    /**
+     * A list. {@code append}, {@code prepend} and {@code insert} return the new size; {@code get},
+     * {@code remove} and {@code pop} return the element or null; {@code slice} returns the elements
+     * from {@code from} to before {@code to}; {@code size} and {@code clear} return a count.
+     * Negative positions count from the end.
+     */
     LIST,
-    /** put, get, remove, contains, keys, values, entries, size, clear. */
+    /**
+     * A map. {@code get} returns the value or null; {@code put} and {@code remove} return the
+     * previous value or null; {@code entries} returns {@code [{"field", "value"}]}. It also has
+     * {@code contains}, {@code keys}, {@code values}, {@code size} and {@code clear}.
+     */
     MAP,
-    /** increment, decrement, set, get, reset. */
+    /**
+     * A number. {@code increment}, {@code decrement}, {@code set}, {@code get} and {@code reset}
+     * return its value after the operation.
+     */
     COUNTER,
-    /** add, remove, score, rank, range, size, clear. */
+    /**
+     * A set ordered by score. {@code add} and {@code remove} return whether the member was new or
+     * present; {@code score} and {@code rank} (from 0) return null for a missing member; {@code
+     * range} works like a list's {@code slice}. It also has {@code size} and {@code clear}.
+     */
     SORTED_SET,
-    /** enqueue, dequeue, peek, size. */
+    /**
+     * A queue. {@code enqueue} and {@code size} return the size; {@code dequeue} and {@code peek}
+     * return the first element or null.
+     */
     QUEUE,
-    /** push, pop, peek, size. */
+    /**
+     * A stack. {@code push} and {@code size} return the size; {@code pop} and {@code peek} return
+     * the last element or null.
+     */
     STACK
 }

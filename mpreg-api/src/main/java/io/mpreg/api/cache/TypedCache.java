@@ -16,7 +16,7 @@ record TypedCache<K, V>(CacheClient region, Type type) implements MpregCache<K, 
         return key instanceof String text ? text : CacheKey.of(key);
     }
 
-    @SuppressWarnings("unchecked") // the type says so
+    @SuppressWarnings("unchecked") // decoded as the type that V stands for
     private @Nullable V converted(Value value) {
         return (V) value.as(type);
     }
@@ -36,11 +36,11 @@ record TypedCache<K, V>(CacheClient region, Type type) implements MpregCache<K, 
     }
 
     /**
-     * Asks for a {@link Value}, so that the type may be generic; who loads gets what was loaded, as
-     * it is.
+     * Requests a {@link Value} so that the type may be generic. The caller that loads gets the
+     * loaded object unconverted.
      */
     @Override
-    @SuppressWarnings({"unchecked", "rawtypes"}) // what is loaded is not read by the region
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the region does not cast the loaded value
     public @Nullable V getOrLoad(K key, Loader<? super K, ? extends V> loader, PutOptions options) {
         CacheLoader<Object> loading = text -> loader.load(key);
         Object found = region.<Object>getOrLoad(text(key), (Class) Value.class, loading, options);
@@ -48,7 +48,7 @@ record TypedCache<K, V>(CacheClient region, Type type) implements MpregCache<K, 
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "rawtypes"}) // nobody looks at what is loaded
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the loaded values are not returned
     public CompletionStage<WarmUp> warm(
             Collection<? extends K> keys,
             Loader<? super K, ? extends V> loader,

@@ -3,7 +3,7 @@ package io.mpreg.api.cache;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The place of a value in a cache that cannot tell what happened to its key meanwhile. */
+/** The fallback reservation for caches that cannot detect a change to the key. */
 record UnguardedReservation(CacheClient region, String key, PutOptions options, AtomicBoolean over)
         implements CacheReservation {
 

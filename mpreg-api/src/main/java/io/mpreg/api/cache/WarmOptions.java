@@ -7,27 +7,27 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * How entries are loaded ahead of their use.
+ * The options of a warm-up.
  *
- * @param parallelism how many loads run at the same time at the most, 1 to 1000
- * @param put how the entries are kept
- * @param progress learns after every key how far it is; never on two threads at the same time. If
- *     it throws, the warm-up ends
- * @param executor where the loader runs; unless given, on the client's threads for callbacks, which
- *     in a server are the container's
+ * @param parallelism the limit of concurrent loads, from 1 to 1000
+ * @param put the options of the loaded entries
+ * @param progress called after each key, by one thread at a time; an exception ends the warm-up
+ * @param executor runs the loader; by default the client's callback threads, which in a server
+ *     belong to the container
  * @since 0.1
  */
 public record WarmOptions(
         int parallelism, PutOptions put, Consumer<WarmUp> progress, Optional<Executor> executor) {
 
-    /** The most loads at the same time. */
     private static final int MOST = 1000;
 
-    /** Four loads at the same time, and nothing special. */
+    /** Four concurrent loads with the default put options. */
     public static final WarmOptions DEFAULT =
             new WarmOptions(4, PutOptions.NONE, state -> {}, Optional.empty());
 
     /**
+     * Validates the options.
+     *
      * @throws MpregRequestException if the parallelism is out of range
      */
     public WarmOptions {
@@ -41,9 +41,9 @@ public record WarmOptions(
     }
 
     /**
-     * The same with so many loads at the same time.
+     * Returns a copy with another limit of concurrent loads.
      *
-     * @throws MpregRequestException if they are not 1 to 1000
+     * @throws MpregRequestException if the limit is not from 1 to 1000
      */
     public WarmOptions parallelism(int loads) {
         return new WarmOptions(loads, put, progress, executor);
@@ -61,7 +61,7 @@ public record WarmOptions(
         return new WarmOptions(parallelism, put, progress, Optional.of(threads));
     }
 
-    /** The same on that executor, unless there is one already. */
+    /** Returns a copy with this executor, unless one is already set. */
     public WarmOptions unlessGiven(Executor threads) {
         return executor.isPresent() ? this : executor(threads);
     }

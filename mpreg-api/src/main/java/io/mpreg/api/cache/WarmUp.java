@@ -4,12 +4,12 @@ import io.mpreg.api.MpregException;
 import java.util.Map;
 
 /**
- * How far loading entries ahead of their use is, or what came of it.
+ * The progress or result of a warm-up.
  *
- * @param keys how many keys there are to do
- * @param loaded how many were loaded
- * @param present how many had an entry already, or were loaded by somebody else meanwhile
- * @param failures the keys that have no entry now, and why
+ * @param keys the total number of keys
+ * @param loaded the number of keys loaded
+ * @param present the number of keys that had an entry or that another caller loaded
+ * @param failures the error for each key that failed
  * @since 0.1
  */
 public record WarmUp(int keys, int loaded, int present, Map<String, MpregException> failures) {
@@ -17,7 +17,7 @@ public record WarmUp(int keys, int loaded, int present, Map<String, MpregExcepti
         failures = Map.copyOf(failures);
     }
 
-    /** How many keys are done, one way or the other. */
+    /** Returns the number of finished keys, including failures. */
     public int done() {
         return loaded + present + failures.size();
     }

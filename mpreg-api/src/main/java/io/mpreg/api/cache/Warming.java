@@ -18,13 +18,13 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads entries ahead of their use, several at the same time.
+ * One warm-up, which loads missing keys in parallel.
  *
  * <p><b>Threads.</b> Works on the executor of its options, or on the caller's thread without one.
  */
 final class Warming<T> {
 
-    /** What is wrong with a key and not with the cache. */
+    /** The errors that fail one key rather than the whole warm-up. */
     private static final Set<ErrorCode> OF_A_KEY =
             EnumSet.of(
                     ErrorCode.EXECUTION_FAILED,
@@ -79,7 +79,7 @@ final class Warming<T> {
         return result;
     }
 
-    /** With fewer threads it takes longer; without any it fails. */
+    /** Continues with fewer workers, or fails if there is none. */
     private synchronized void refused(RejectedExecutionException why, int missing) {
         lanes -= missing;
         if (lanes == 1 && !open.isEmpty()) {

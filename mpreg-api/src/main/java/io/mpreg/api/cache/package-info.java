@@ -1,4 +1,7 @@
-/** Cache regions: reading, writing, invalidating. For application developers. */
+/**
+ * Cache regions: reading, writing, loading and invalidating. Applications use this package. Start
+ * at {@link io.mpreg.api.cache.CacheClient}.
+ */
 @NullMarked
 package io.mpreg.api.cache;
 

@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A codec that belongs to one application and ends with it.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
 public interface ApplicationCodec extends ValueCodec, AutoCloseable {
 
-    /** Frees what the codec holds; it must not be used afterwards. */
+    /** Releases the codec's resources. Do not use the codec afterwards. */
     @Override
     void close();
 
     /**
-     * A codec that holds nothing.
+     * An application codec without resources to release.
      *
-     * @param codec does the work
+     * @param codec the delegate
      */
     record Unbound(ValueCodec codec) implements ApplicationCodec {
 
@@ -36,7 +36,7 @@ public interface ApplicationCodec extends ValueCodec, AutoCloseable {
 
         @Override
         public void close() {
-            // Nothing is held.
+            // Nothing to release.
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The codecs that come with MPREG.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * @since 0.1
  */
@@ -17,20 +17,20 @@ public final class Codecs {
     private Codecs() {}
 
     /**
-     * The codec for the values of JDK types and of records; it needs nothing but the JDK.
+     * Returns the codec for JDK types and records, which needs only the JDK.
      *
-     * <p>It knows null, booleans, numbers, text, enums, maps, iterables, arrays, {@code Optional},
-     * {@code java.time}, {@code UUID}, and records of these.
+     * <p>It supports null, booleans, numbers, text, enums, maps, iterables, arrays, {@code
+     * Optional}, {@code java.time}, {@code UUID}, and records of these.
      */
     public static ValueCodec plain() {
         return PlainCodec.INSTANCE;
     }
 
     /**
-     * The codec for an application: JSON-B where the application's class loader has it, {@link
-     * #plain()} elsewhere. Its {@link ApplicationCodec#close} frees what JSON-B holds.
+     * Returns the codec for an application: JSON-B if available, otherwise {@link #plain()}. {@link
+     * ApplicationCodec#close} releases JSON-B's resources.
      *
-     * @param application sees the application's classes
+     * @param application the application's class loader
      */
     public static ApplicationCodec standard(ClassLoader application) {
         return jsonb(application).orElseGet(() -> new ApplicationCodec.Unbound(plain()));
@@ -46,7 +46,7 @@ public final class Codecs {
                     (ApplicationCodec)
                             Class.forName(JSONB_CODEC).getDeclaredConstructor().newInstance());
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
-            // No JSON-B here, or an API without a provider: the plain codec is the answer.
+            // The JSON-B API or its provider is missing, so the plain codec is used.
             System.getLogger(Codecs.class.getName())
                     .log(System.Logger.Level.DEBUG, "JSON-B is not available: {0}", e.toString());
             return Optional.empty();

@@ -13,14 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all codecs to JSON have in common: payloads pass through, {@code Object} means the JSON
- * tree, and bytes of another content type can only be bytes.
+ * The base class of JSON codecs. Payloads pass through, {@code Object} decodes to a JSON tree, and
+ * other content types decode only to bytes or, for text, to a string.
  *
- * <p>All of them accept the same numbers: one that is out of the range of its type, or has a
- * fraction where the type has none, is refused and never cut. A field of a primitive type that is
- * absent is 0 or false; null is no value of such a type.
+ * <p>All JSON codecs accept the same numbers. A number that is out of range, or a fraction for an
+ * integer type, is refused and never truncated. An absent primitive field is 0 or false; an
+ * explicit null is refused.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads, if the subclass is.
+ * <p><b>Threads.</b> Thread-safe, if the subclass is.
  *
  * @since 0.1
  */
@@ -28,13 +28,13 @@ public abstract class JsonCodec implements ValueCodec {
 
     private static final int QUOTED = 120;
 
-    /** Makes a codec. */
+    /** Creates a codec. */
     protected JsonCodec() {}
 
-    /** One JSON value as UTF-8. */
+    /** Encodes a value as UTF-8 JSON. */
     protected abstract byte[] write(Object value);
 
-    /** The object of a type for a JSON value that is not null. */
+    /** Decodes a non-null JSON value. */
     protected abstract @Nullable Object read(byte[] utf8, Type type);
 
     @Override
@@ -86,7 +86,7 @@ public abstract class JsonCodec implements ValueCodec {
         return (T) read(utf8, type);
     }
 
-    /** The tree of a JSON value. */
+    /** Parses JSON into a tree. */
     protected static @Nullable Object tree(byte[] utf8, Type type) {
         try {
             return Json.parse(utf8);
@@ -95,7 +95,7 @@ public abstract class JsonCodec implements ValueCodec {
         }
     }
 
-    /** The failure that a value cannot become JSON. */
+    /** Returns the error for a value that cannot be encoded. */
     protected static MpregException unwritable(Class<?> type, Throwable cause) {
         return MpregException.of(
                 ErrorCode.CONVERSION,
@@ -104,7 +104,7 @@ public abstract class JsonCodec implements ValueCodec {
                 cause);
     }
 
-    /** The failure that JSON is not a value of a type. */
+    /** Returns the error for JSON that cannot be decoded as a type. */
     protected static MpregException unreadable(Type type, byte[] utf8, Throwable cause) {
         String text = Payload.json(utf8).text();
         String quoted = text.length() > QUOTED ? text.substring(0, QUOTED) + "..." : text;

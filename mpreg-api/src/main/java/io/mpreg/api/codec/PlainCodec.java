@@ -5,7 +5,7 @@ import io.mpreg.wire.json.JsonException;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Values of JDK types and records, by reflection over public API only. */
+/** The codec for JDK types and records. Its reflection uses public JDK API only. */
 final class PlainCodec extends JsonCodec {
 
     static final PlainCodec INSTANCE = new PlainCodec();

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes records of JSON objects. Fields that the record does not have are ignored; a component that
- * the object does not have is null, empty, 0 or false.
+ * Decodes JSON objects into records. Unknown fields are ignored; a missing component is null,
+ * empty, 0 or false.
  */
 final class PlainRecord {
 

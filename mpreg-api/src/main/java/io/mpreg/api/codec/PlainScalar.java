@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers, text and the JDK's values that have one text. */
+/** Decodes numbers, text and the JDK types that have a standard text form. */
 final class PlainScalar {
 
     private static final Map<Class<?>, Function<String, Object>> TEXTS =

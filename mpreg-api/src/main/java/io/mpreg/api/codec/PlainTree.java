@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** JSON trees of values of JDK types and records. */
+/** Converts JDK values and records to JSON trees. */
 final class PlainTree {
 
     private PlainTree() {}

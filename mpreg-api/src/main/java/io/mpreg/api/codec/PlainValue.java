@@ -22,10 +22,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Objects of JDK types and records for JSON trees. */
+/** Converts JSON trees to JDK values and records. */
 final class PlainValue {
 
-    /** What the variables of a generic record stand for. */
+    /** The type arguments of the enclosing generic record. */
     private final Map<TypeVariable<?>, Type> bound;
 
     private PlainValue(Map<TypeVariable<?>, Type> bound) {
@@ -42,7 +42,7 @@ final class PlainValue {
         }
     }
 
-    /** A part of a value; a failure names it. */
+    /** Decodes a field or element, adding its name to any error. */
     static @Nullable Object in(String part, Supplier<@Nullable Object> value) {
         try {
             return value.get();

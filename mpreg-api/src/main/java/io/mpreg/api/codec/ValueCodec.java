@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A value that is a {@link Payload} passes through untouched in both directions.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  *
  * <p><b>Failure.</b> A value that cannot be converted fails with {@link
  * io.mpreg.api.ErrorCode#CONVERSION}, naming the type.
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ValueCodec {
 
-    /** The payload of a value; null becomes JSON null. */
+    /** Encodes a value; null becomes JSON null. */
     Payload encode(@Nullable Object value);
 
-    /** The value of a payload, null where that is JSON null. */
+    /** Decodes a payload; JSON null becomes null. */
     <T> @Nullable T decode(Payload payload, Type type);
 }

@@ -1,4 +1,7 @@
-/** Values to payloads and back. For applications that bring their own encoding. */
+/**
+ * Conversion between values and payloads. Clients use it, and applications can supply their own
+ * encoding. Start at {@link io.mpreg.api.codec.ValueCodec}.
+ */
 @NullMarked
 package io.mpreg.api.codec;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class CacheKeyTest {
 
-    /** A value of a user's own. */
+    /** An application type. */
     public record Place(String city, int zip) {}
 
     @Test

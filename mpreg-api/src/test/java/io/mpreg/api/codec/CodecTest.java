@@ -27,19 +27,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for both codecs, so that it does not matter which one an application has. */
+/** Both codecs behave alike, so an application can use either. */
 class CodecTest {
 
     private static final ApplicationCodec JSONB = Codecs.standard(CodecTest.class.getClassLoader());
 
-    /** A value of a user's own. */
+    /** An application type. */
     public record Line(String article, int count, BigDecimal price) {}
 
-    /** A value of values. */
+    /** An application type with nested values. */
     public record Order(
             UUID id, List<Line> lines, Map<String, Integer> stock, LocalDate day, State state) {}
 
-    /** How an order is. */
+    /** The state of an order. */
     public enum State {
         NEW,
         DONE

@@ -8,14 +8,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The regions on behalf of one caller, each made once, so that asking for one by its name costs
- * next to nothing.
+ * The region clients of one caller. Each is created once, so a lookup by name is cheap.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class CacheClients {
 
-    /** How many are kept; a caller that uses more regions gets the further ones anew every time. */
+    /** The limit of cached clients. Further regions get a new client on every lookup. */
     private static final int MAX_CLIENTS = 1000;
 
     private final CacheEngine engine;
@@ -30,13 +29,13 @@ public final class CacheClients {
     }
 
     /**
-     * The region of that name; it comes into being with its first write.
+     * Returns the client of a region. The first write creates the region.
      *
      * @throws io.mpreg.api.MpregRequestException if the name is not valid
      */
     public CacheClient region(String name) {
         RegionClient latest = last;
-        // The same string, as a constant is.
+        // Callers usually pass the same string constant.
         if (latest != null && latest.region() == name) {
             return latest;
         }
@@ -52,7 +51,7 @@ public final class CacheClients {
         return fresh;
     }
 
-    /** The same for requests that belong together with others. */
+    /** Returns the client of a region for requests that share a correlation id. */
     public CacheClient region(String name, Optional<String> correlation) {
         return correlation.isEmpty() ? region(name) : engine.client(context, name, correlation);
     }

@@ -1,6 +1,5 @@
 package io.mpreg.engine.cache;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
@@ -44,11 +43,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cache of a node.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. It has none of its own: everything runs
- * on the threads of those who call, on that of the timer and on those that bring messages of other
- * nodes; values are refreshed on the node's workers.
+ * <p><b>Threads.</b> Thread-safe. The cache owns no thread: it runs on the threads of callers, of
+ * the timer and of the peer transport. Refreshes run on the caller's callback executor.
  *
- * <p><b>Failure.</b> After {@link #close} every operation fails with {@link ErrorCode#UNAVAILABLE}.
+ * <p><b>Failure.</b> After {@link #close} every operation fails with {@link
+ * io.mpreg.api.ErrorCode#UNAVAILABLE}.
  */
 public final class CacheEngine implements AutoCloseable {
 
@@ -62,7 +61,7 @@ public final class CacheEngine implements AutoCloseable {
     private final Map<RouteReceiver, TopicPattern> receivers = new ConcurrentHashMap<>();
     private volatile Timers.@Nullable Timer timer;
 
-    /** The cache of a node on its own. */
+    /** Creates a cache without peers and without a memory limit. */
     public CacheEngine(
             CacheSettings settings,
             NodeInfo node,
@@ -82,8 +81,10 @@ public final class CacheEngine implements AutoCloseable {
     }
 
     /**
-     * @param peers the caches of the other nodes of the cluster
-     * @param memory what the values of all regions are booked on
+     * Creates a cache.
+     *
+     * @param peers the transport to other nodes; empty for a single node
+     * @param memory the budget that all regions share
      */
     public CacheEngine(
             CacheSettings settings,
@@ -157,7 +158,7 @@ public final class CacheEngine implements AutoCloseable {
     }
 
     /**
-     * One region on behalf of a caller; the region appears with its first write.
+     * Returns a caller's client of a region. The first write creates the region.
      *
      * @throws io.mpreg.api.MpregRequestException if the name is not valid
      */
@@ -166,9 +167,9 @@ public final class CacheEngine implements AutoCloseable {
     }
 
     /**
-     * One region on behalf of a caller, for requests that belong together with others.
+     * Returns a caller's client of a region for related requests.
      *
-     * @param correlation what ties them together, as the monitor shows it
+     * @param correlation the id under which the monitor shows the requests
      */
     public CacheClient client(ClientContext context, String region, Optional<String> correlation) {
         return open(context, region, correlation);
@@ -179,7 +180,7 @@ public final class CacheEngine implements AutoCloseable {
                 core, context, CacheNames.region(region), ChangeCause.of(correlation));
     }
 
-    /** All regions on behalf of a caller; to be kept as long as the caller is there. */
+    /** Returns the region clients of a caller, which should keep them for its lifetime. */
     public CacheClients clients(ClientContext context) {
         return new CacheClients(this, context);
     }
@@ -189,7 +190,7 @@ public final class CacheEngine implements AutoCloseable {
         router.add(pattern, receiver);
     }
 
-    /** The names of the regions that there are. */
+    /** Returns the names of the existing regions. */
     public Set<String> regions() {
         Set<String> names = new TreeSet<>();
         core.regions().all().forEach(region -> names.add(region.name()));
@@ -197,10 +198,10 @@ public final class CacheEngine implements AutoCloseable {
     }
 
     /**
-     * Reserves the place of a value that is about to be computed, for values of which the caller
-     * learns later, on any thread. What is invalidated meanwhile is not kept.
+     * Reserves a key for a value that the caller supplies later, on any thread. The value is not
+     * stored if the key is invalidated meanwhile.
      *
-     * @return empty if the key has an entry or somebody computes it already
+     * @return empty if the key has an entry or a load in flight
      */
     public Optional<LoadReservation> reserve(
             String region, String key, PutOptions options, Optional<String> correlation) {

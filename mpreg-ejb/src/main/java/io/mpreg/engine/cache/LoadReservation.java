@@ -5,9 +5,9 @@ import io.mpreg.engine.cache.operation.EntryLoader;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 
 /**
- * The place of a value that is being computed; to be closed in any case.
+ * A key reserved for a value that is being computed. The holder must always close it.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class LoadReservation implements AutoCloseable {
 
@@ -19,13 +19,13 @@ public final class LoadReservation implements AutoCloseable {
         this.cascade = cascade;
     }
 
-    /** Puts the value there, unless the key was written or invalidated meanwhile. */
+    /** Stores the value, unless the key was written or invalidated meanwhile. */
     public void keep(Payload value) {
         place.keep(value, place.options());
         cascade.processEvictions();
     }
 
-    /** Gives the place up; nothing happens if there is a value. */
+    /** Releases the reservation; has no effect after {@link #keep}. */
     @Override
     public void close() {
         place.abandon();

@@ -42,7 +42,7 @@ public final class CacheFixture {
                     Runnable::run);
     public final CacheEngine engine;
 
-    /** Runs whenever somebody asks for the time. */
+    /** Runs on every read of the monotonic clock. */
     public volatile Runnable onTime = () -> {};
 
     public CacheFixture() {

@@ -7,7 +7,7 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.wire.json.Json;
 import java.lang.reflect.Type;
 
-/** Knows JSON trees only. */
+/** A codec for JSON trees only. */
 public final class JsonTreeTestCodec implements ValueCodec {
 
     @Override

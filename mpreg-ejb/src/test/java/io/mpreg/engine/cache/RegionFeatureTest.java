@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Refreshing ahead, bulk forms, weights, conditions of events, figures. */
+/** Refresh, bulk operations, weights, event conditions and metrics. */
 class RegionFeatureTest {
 
     private int failedLoads;

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an action did to the cache began a timeline of its own. */
+/** The cache operations of an action started a separate timeline. */
 class CacheCorrelationTest {
 
     private final CacheFixture cache = new CacheFixture();

@@ -19,10 +19,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A rule that invalidates when a command has ended acted only if somebody had asked for the
- * progress of that command.
- */
+/** A rule triggered by the end of a command fired only if a caller had requested progress. */
 class CommandsInvalidateTest {
 
     @TempDir Path data;

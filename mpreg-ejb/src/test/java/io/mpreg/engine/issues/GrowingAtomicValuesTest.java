@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The reply to each extension of a value held the whole value twice, so that a client that extended
- * one again and again was cut off for what it had to read.
+ * Each reply to an append held the whole value twice, so a client that appended repeatedly was
+ * disconnected as a slow reader.
  */
 class GrowingAtomicValuesTest {
 

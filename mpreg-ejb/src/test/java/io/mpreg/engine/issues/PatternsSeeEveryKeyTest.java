@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that were no valid topics stayed, and stale, when they were invalidated by a pattern. */
+/** Invalidation by pattern missed keys that were not valid topics. */
 class PatternsSeeEveryKeyTest {
 
     private final CacheClient region = new CacheFixture().client("r");

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that had made as many regions as it may have took no new one until it was restarted. */
+/** A node at its region limit accepted no new region until it was restarted. */
 class RemovedRegionTest {
 
     private final MemoryBudget memory = new MemoryBudget(1 << 20, Runnable::run);

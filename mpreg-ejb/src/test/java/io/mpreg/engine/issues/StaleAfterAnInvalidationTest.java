@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A reader that missed a key, and found that it had been written since, let others join it for a
- * moment, and gave them what it had found: also those who came after that had been invalidated.
+ * A reader missed a key, registered a load and then found a new entry. It passed that entry to all
+ * callers that had joined, even those that came after its invalidation.
  */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class StaleAfterAnInvalidationTest {
@@ -29,7 +29,7 @@ class StaleAfterAnInvalidationTest {
             new CacheFixture(CacheSettings.defaults().events(EnumSet.of(CacheEvent.MISS)));
     private final CacheClient region = cache.client("r");
 
-    /** Reads a key that is written right after it was missed, and does something as it is found. */
+    /** Reads a key that is written right after the miss, and runs an action when it is found. */
     private String read(PutOptions how, Runnable asItIsFound) {
         region.put("another", 1);
         Runnable[] once = {() -> region.put("k", "old", how.timeToLive(Duration.ofHours(1)))};
@@ -46,7 +46,7 @@ class StaleAfterAnInvalidationTest {
         Thread reader = Thread.currentThread();
         cache.onTime =
                 () -> {
-                    // The entry has a deadline: who finds it looks at the clock.
+                    // The entry has a deadline, so finding it reads the clock.
                     if (Thread.currentThread() == reader
                             && called("load")
                             && called("peek")

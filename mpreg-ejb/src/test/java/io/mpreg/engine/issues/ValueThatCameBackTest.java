@@ -8,11 +8,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Nodes of a replicated region held different values for good, because they had fewer tombstones
- * than keys come and go. A node that had forgotten a write took the one before it from somebody who
- * had not heard of the later one yet (2713 and most others); or from somebody who had heard as
- * much, but had no room for the later one either (7529, 13031). Both had heard the same then, so
- * nobody noticed: nodes compared how far they are and not what they hold.
+ * Replicas diverged permanently when they had too few tombstones. A node that had forgotten a write
+ * accepted the previous one from a lagging peer (seed 2713 and most others), or from a peer that
+ * had also evicted the later write (7529, 13031). The nodes then had the same progress, and they
+ * compared only progress, not content.
  */
 class ValueThatCameBackTest {
 
@@ -26,7 +25,7 @@ class ValueThatCameBackTest {
         assertThat(Agreement.replicated(seed).disagreements()).isEmpty();
     }
 
-    /** What a tag took out came in the order of addresses in memory, another one each time. */
+    /** Invalidation by tag dropped entries in an order that depended on memory addresses. */
     @Test
     void aSeedSaysWhatHappens() {
         assertThat(Agreement.replicated(1476)).isEqualTo(Agreement.replicated(1476));

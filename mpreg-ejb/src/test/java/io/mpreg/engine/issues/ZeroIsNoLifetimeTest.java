@@ -9,7 +9,7 @@ import io.mpreg.engine.cache.CacheFixture;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A time to live of 0 is none, as in the configuration, in JMS and in other caches. */
+/** A time to live of 0 means no limit, as in the configuration, in JMS and in other caches. */
 class ZeroIsNoLifetimeTest {
 
     private static final Duration LONG = Duration.ofHours(1);

@@ -14,9 +14,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values as JSON by the JSON-B of the server, with one {@code Jsonb} for the application.
+ * The codec that uses the server's JSON-B, with one {@code Jsonb} per application.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
 
@@ -42,7 +42,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
     @Override
     protected @Nullable Object read(byte[] utf8, Type type) {
         try {
-            // JSON-B takes what is left of a number when it does not fit.
+            // JSON-B silently truncates numbers that do not fit, so check them first.
             byte[] fitted = Json.fitted(utf8, shapes.of(type));
             return jsonb.fromJson(new ByteArrayInputStream(fitted), type);
         } catch (JsonbException e) {
@@ -52,7 +52,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
         }
     }
 
-    /** JSON-B wraps what happened; the innermost message says it. */
+    /** Returns the innermost cause with a message, because JSON-B wraps the real error. */
     private static Throwable root(Throwable e) {
         Throwable at = e;
         while (at.getCause() != null && at.getCause().getMessage() != null) {

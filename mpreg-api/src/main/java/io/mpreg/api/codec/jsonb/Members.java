@@ -22,14 +22,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of JSON that JSON-B writes into an object, with their types. Those that an application
- * has annotated with a conversion of its own are left out.
+ * The properties that JSON-B sets on an object, with their types. Properties annotated with a
+ * custom conversion are left out.
  */
 final class Members {
 
     private static final String ANNOTATIONS = JsonbProperty.class.getPackageName();
 
-    /** These do not say how a value is converted. */
+    /** The annotations that do not affect conversion. */
     private static final Set<Class<?>> HARMLESS =
             Set.of(
                     JsonbProperty.class,
@@ -41,7 +41,7 @@ final class Members {
 
     private Members() {}
 
-    /** Whether a class is one of an application's, with fields. */
+    /** Returns whether a type is an application class that JSON-B maps by property. */
     static boolean has(Class<?> type) {
         return !type.isInterface()
                 && !type.isEnum()
@@ -52,9 +52,9 @@ final class Members {
     }
 
     /**
-     * The types of the fields by their names in JSON.
+     * Returns the property types by JSON name.
      *
-     * @param bound what variables stand for; gets those of the classes above as well
+     * @param bound the type arguments; this call adds those of the superclasses
      */
     static Map<String, Type> of(Class<?> type, Map<TypeVariable<?>, Type> bound) {
         Members members = new Members();

@@ -5,7 +5,7 @@ import jakarta.json.bind.serializer.JsonbSerializer;
 import jakarta.json.bind.serializer.SerializationContext;
 import jakarta.json.stream.JsonGenerator;
 
-/** Writes a reference inside a bean in the form in which a node looks for it. */
+/** Writes a {@link Ref} inside a bean in the form that the node recognizes. */
 public final class RefSerializer implements JsonbSerializer<Ref> {
 
     @Override

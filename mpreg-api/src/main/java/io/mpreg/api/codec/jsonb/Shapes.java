@@ -20,10 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shapes of JSON for types that JSON-B reads: where numbers, truth values and characters stand,
- * and which ones fit there. What an application converts in a way of its own may be anything.
+ * Derives a type's JSON shape: the positions and valid values of its numbers, booleans and
+ * characters. A property with a custom conversion accepts any JSON.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class Shapes {
 
@@ -35,7 +35,7 @@ final class Shapes {
                     OptionalLong.class, Long.class,
                     OptionalDouble.class, Double.class);
 
-    /** By the names of the types: those of generic ones are made anew by whoever asks. */
+    /** Keyed by type name, because callers create new instances of generic types. */
     private final Map<String, JsonShape> known = new ConcurrentHashMap<>();
 
     JsonShape of(Type type) {
@@ -103,7 +103,7 @@ final class Shapes {
     /** An array. */
     private record Items(JsonShape item) implements JsonShape {}
 
-    /** An object with any names. */
+    /** A map with arbitrary keys. */
     private record Values(JsonShape value) implements JsonShape {
         @Override
         public JsonShape field(String name) {
@@ -111,7 +111,9 @@ final class Shapes {
         }
     }
 
-    /** An object with fields of its class. Their shapes are made late: a class may have itself. */
+    /**
+     * An object with declared properties. Their shapes are built lazily, as types may be recursive.
+     */
     private final class Fields implements JsonShape {
 
         private final Map<String, Type> types;
@@ -138,7 +140,7 @@ final class Shapes {
         }
     }
 
-    /** A number, truth value or character. */
+    /** A number, boolean or character. */
     private record Scalar(Class<?> type) implements JsonShape {
 
         @Override
@@ -150,7 +152,7 @@ final class Shapes {
                 return null;
             }
             Object fits = Scalars.of(value, type);
-            // JSON-B reads them digit by digit, and knows neither 3.0 nor 3e2.
+            // JSON-B parses these types as plain digits and refuses 3.0 and 3e2.
             boolean strict =
                     fits instanceof Byte || fits instanceof Short || fits instanceof BigInteger;
             if (value instanceof String text) {

@@ -1,4 +1,7 @@
-/** The codec over JSON-B. Found by {@link io.mpreg.api.codec.Codecs}; not for applications. */
+/**
+ * The JSON-B codec. {@link io.mpreg.api.codec.Codecs} loads it; applications do not use it
+ * directly. Start at {@link io.mpreg.api.codec.jsonb.JsonbCodec}.
+ */
 @NullMarked
 package io.mpreg.api.codec.jsonb;
 

@@ -7,7 +7,7 @@ import io.mpreg.engine.cache.store.RegionEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a node says of its entries of a region when nodes are compared. */
+/** Builds a node's reply to a consistency check. */
 final class CheckReplies {
 
     private static final int MAX_LINES = 4096;
@@ -15,7 +15,7 @@ final class CheckReplies {
 
     private CheckReplies() {}
 
-    /** Answers a question, with the entries of the parts in which the asker has others. */
+    /** Lists the entries of the parts whose fingerprints differ from the requester's. */
     static PeerMessage.Checked answer(Region region, PeerMessage.Check check) {
         RegionCoordinator coordinator = RegionCoordinator.of(region);
         RegionFingerprints fingerprints = coordinator.fingerprints();

@@ -5,13 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /*
- * Regions that are full differ for good, and under traffic every two nodes differ for a moment. So
- * the more often nothing came of comparing, the longer it takes until it is done again.
+ * Full regions differ permanently, and under traffic any two nodes differ briefly. Each comparison that repairs nothing therefore lengthens the wait for the next one.
  */
 /**
- * Decides when a node whose fingerprint is another one is to be compared with entry by entry.
+ * Decides when a fingerprint mismatch with a peer justifies comparing entry by entry.
  *
- * <p><b>Threads.</b> <b>Not</b> safe for use by several threads.
+ * <p><b>Threads.</b> Not thread-safe.
  */
 final class ComparisonPolicy {
 
@@ -26,16 +25,16 @@ final class ComparisonPolicy {
         int threshold = MIN_THRESHOLD;
     }
 
-    /** Learns that another node has the same. */
+    /** Records that a peer has the same fingerprint. */
     void agrees(String peer) {
         mismatches.remove(peer);
     }
 
     /**
-     * Learns that another node differs.
+     * Records a fingerprint mismatch.
      *
-     * @param idle whether both have heard the same, so that nothing can be on its way
-     * @return whether it is time to compare
+     * @param idle whether both nodes have received the same writes, so that none is in flight
+     * @return whether a comparison is due
      */
     boolean differs(String peer, boolean idle) {
         Mismatch mismatch = mismatches.computeIfAbsent(peer, p -> new Mismatch());
@@ -48,12 +47,12 @@ final class ComparisonPolicy {
         return true;
     }
 
-    /** Learns that something came of comparing. */
+    /** Records that a comparison repaired an entry. */
     void repaired(String peer) {
         agrees(peer);
     }
 
-    /** Forgets nodes that have gone. */
+    /** Forgets the peers that have left. */
     void retain(Collection<String> others) {
         mismatches.keySet().retainAll(others);
     }

@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all nodes what they hold of a region, and compares.
+ * Runs one round of a consistency check: asks all peers about a region and compares the replies.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class ConsistencyChecker {
 
@@ -37,10 +37,10 @@ final class ConsistencyChecker {
     private record Open(RegionComparison comparison, CompletableFuture<ConsistencyReport> result) {}
 
     /**
-     * Asks all.
+     * Sends the check to all peers.
      *
      * @param region the region, if this node has it
-     * @param repair whether those that differ are to fetch from this node what they lack
+     * @param repair whether peers that differ should fetch missing writes from this node
      */
     CompletionStage<ConsistencyReport> check(String name, @Nullable Region region, boolean repair) {
         boolean alone = region != null && region.spec().mode() == RegionSpec.Mode.LOCAL;

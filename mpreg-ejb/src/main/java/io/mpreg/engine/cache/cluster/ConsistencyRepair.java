@@ -19,13 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Compares the nodes for somebody who wants to know, and mends what differs.
+ * Runs a user's consistency check, repairing differences between rounds.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; goes on at the node's workers.
+ * <p><b>Threads.</b> Thread-safe. Later rounds run on the node's workers.
  */
 final class ConsistencyRepair {
 
-    /** How often is compared until it is said what is left. */
+    /** The number of rounds after which remaining differences are reported. */
     private static final int ROUNDS = 4;
 
     private static final Duration PAUSE = Duration.ofMillis(300);
@@ -46,7 +46,7 @@ final class ConsistencyRepair {
         this.platform = platform;
     }
 
-    /** One request. */
+    /** The state of one check across its rounds. */
     private final class Run {
         private final String name;
         private final boolean repair;
@@ -93,7 +93,7 @@ final class ConsistencyRepair {
                 return;
             }
             if (region.spec().mode() == RegionSpec.Mode.REPLICATED) {
-                // The others ask this node by themselves, because they were told to repair.
+                // The peers ask this node themselves, because the check had the repair flag.
                 report.differences().stream()
                         .map(CacheDifference::node)
                         .distinct()
@@ -106,7 +106,7 @@ final class ConsistencyRepair {
         }
     }
 
-    /** Compares what the nodes have of a region. */
+    /** Compares a region across the nodes. */
     CompletionStage<CacheCheck> check(String name, boolean repair) {
         Run run = new Run(name, repair);
         run.compare(1);

@@ -7,14 +7,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the nodes hold of a region.
+ * The result of one round of a consistency check.
  *
- * @param region the region
- * @param keys how many keys have an entry on any node, as far as it is known
- * @param nodes by the ids of the nodes
- * @param silent the nodes that did not answer in time
- * @param differences where a node differs from this one
- * @param cut whether there may be more differences than are listed
+ * @param keys the known number of keys with an entry on any node
+ * @param nodes the state of each node, by id
+ * @param silent the nodes that did not reply in time
+ * @param differences the differences from this node
+ * @param cut whether the list of differences may be incomplete
  */
 public record ConsistencyReport(
         String region,
@@ -25,11 +24,11 @@ public record ConsistencyReport(
         boolean cut) {
 
     /**
-     * What one node holds.
+     * The state of a region on one node.
      *
-     * @param entries how many entries
-     * @param fingerprint equal where the same entries are there
-     * @param held how far it is with what each node told
+     * @param entries the number of entries
+     * @param fingerprint equal on nodes with the same entries
+     * @param held the sequence number reached for each sender
      */
     public record NodeState(long entries, long fingerprint, VectorClock held) {}
 

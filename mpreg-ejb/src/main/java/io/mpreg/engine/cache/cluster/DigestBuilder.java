@@ -5,14 +5,14 @@ import io.mpreg.engine.time.VectorClock;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Gathers how far a node is with each of its regions. */
+/** Collects the progress of each region into a digest. */
 final class DigestBuilder {
 
     private final Map<String, Long> sent = new HashMap<>();
     private final Map<String, VectorClock> held = new HashMap<>();
     private final Map<String, Long> fingerprints = new HashMap<>();
 
-    /** Adds a region of copies. */
+    /** Adds a region in INVALIDATION mode. */
     void invalidating(String region, long count) {
         sent.put(region, count);
     }

@@ -12,11 +12,11 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.Optional;
 
 /**
- * Carries out invalidations that came from another cluster, on {@code
- * mpreg.cache.federation.sync.{source}.{this cluster}}. The headers say what: {@code region},
- * {@code by} (KEY unless given) and {@code key} or {@code value}.
+ * Applies invalidations from other clusters, received on {@code
+ * mpreg.cache.federation.sync.{source}.{this cluster}}. The headers {@code region}, {@code by} (KEY
+ * by default) and {@code key} or {@code value} select the entries.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class FederatedInvalidation implements RouteReceiver {
 
@@ -57,7 +57,7 @@ public final class FederatedInvalidation implements RouteReceiver {
         }
         Invalidation invalidation = new Invalidation(by(message), value.get());
         if (invalidation.valid()) {
-            // Not told as the others' own: this node is the one that got it for its cluster.
+            // The cause is local, because this node must pass the invalidation on to its peers.
             cascade.invalidate(
                     region.get(),
                     invalidation,

@@ -4,22 +4,22 @@ import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The fingerprints of a region, kept up with every entry that comes and goes.
+ * The fingerprints of a region, updated on every change.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class FingerprintSums {
 
     private final AtomicLongArray sums = new AtomicLongArray(RegionFingerprints.PARTS);
 
-    /** Counts the print of an entry instead of another's; 0 stands for none. */
+    /** Replaces the fingerprint of a key; 0 means no entry. */
     void replace(String key, long before, long after) {
         if (before != after) {
             sums.addAndGet(RegionFingerprints.part(key), after - before);
         }
     }
 
-    /** As they are now. */
+    /** Returns the current sums. */
     RegionFingerprints now() {
         long[] now = new long[RegionFingerprints.PARTS];
         for (int part = 0; part < now.length; part++) {

@@ -13,14 +13,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /*
- * Which keys a lost invalidation meant, nobody can tell, and any copy here may be one of them: so a
- * gap in what another node tells drops all copies. An invalidation that comes late or twice is
- * carried out all the same; to drop too much is safe.
+ * A lost invalidation could have named any key, so a gap in a peer's sequence drops all entries. Late and duplicate invalidations are applied anyway: dropping too much is safe.
  */
 /**
- * Coordinates a region in which every node keeps its own copies, and a write drops those of others.
+ * Coordinates a region in INVALIDATION mode, where a write drops the key on the other nodes.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class InvalidationCoordinator implements RegionCoordinator {
 
@@ -31,7 +29,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     private final Map<String, Long> lastReceived = new HashMap<>();
     private long sent;
 
-    /** Whether something happened that no other node was there to be told of. */
+    /** Set when a change happened while no peer was reachable. */
     private volatile boolean unsent;
 
     InvalidationCoordinator(Region region, PeerOutbox outbox, InvalidationCascade cascade) {
@@ -68,8 +66,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     }
 
     /*
-     * However much it was, it counts as one message that nobody got: who was away finds a gap. What
-     * is noted after the note was taken counts for the next time.
+     * All unsent changes count as one lost message, so that a returning peer detects a gap. A change made after the flag is cleared counts in the next call.
      */
     private void countUnsent() {
         if (unsent) {
@@ -96,7 +93,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
                     new Invalidation(Invalidation.By.valueOf(invalidate.by()), invalidate.value()),
                     ChangeCause.ofPeer());
         } else if (message instanceof PeerMessage.Write write) {
-            // The other node replicates what this one does not: what is here is old in any case.
+            // The peer replicates this region and this node does not. The local entry is stale.
             cascade.invalidate(
                     region.name(), Invalidation.key(write.record().key()), ChangeCause.ofPeer());
         }
@@ -129,7 +126,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     @Override
     public void tick() {
         synchronized (order) {
-            // Who comes back has told more than the 0 that is known of it then.
+            // A forgotten peer counts as sequence 0, so its return is detected as a gap.
             lastReceived.keySet().retainAll(outbox.others());
         }
     }

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Fetches what another node has of a replicated region.
+ * Fetches a replicated region from the first peer that replies within the timeout.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class PeerFetcher {
 
@@ -24,9 +24,6 @@ final class PeerFetcher {
     private final Platform platform;
     private final Duration timeout;
 
-    /**
-     * @param timeout how long a node has to answer
-     */
     PeerFetcher(PeerOutbox outbox, Platform platform, Duration timeout) {
         this.outbox = outbox;
         this.platform = platform;

@@ -20,13 +20,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what other nodes tell, and compares from time to time how far everybody is.
+ * Dispatches the messages of peers and sends the periodic digest.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class PeerInbox {
 
-    /** How often the same digest is told to everybody before it goes to one at a time. */
+    /** The number of broadcasts of an unchanged digest. After that it goes to one peer per tick. */
     private static final int REPEATS = 2;
 
     private final Regions regions;
@@ -48,13 +48,13 @@ final class PeerInbox {
         this.consistency = consistency;
     }
 
-    /** Takes a message of another node, inside the correlation id of what that one did. */
+    /** Handles a peer's message under that message's correlation id. */
     void receive(String from, UnifiedMessage message) {
         Object before = Correlation.enter(message.headers().values().get(Headers.CORRELATION_ID));
         try {
             received(from, PeerMessageCodec.read(message.payload(), outbox.clock().nanos()));
         } catch (MpregProtocolException | MpregRequestException | IllegalArgumentException e) {
-            // Of another version, or damaged: what it meant is found missing by the next digest.
+            // The message is damaged or of another version. The next digest reveals the gap.
         } finally {
             Correlation.leave(before);
         }
@@ -134,7 +134,7 @@ final class PeerInbox {
         }
     }
 
-    /** Does what is due and tells others how far this node is. */
+    /** Runs the coordinators' periodic work and sends the digest. */
     synchronized void tick() {
         DigestBuilder parts = new DigestBuilder();
         for (Region region : regions.all()) {

@@ -25,10 +25,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Makes messages of what the caches of the cluster tell each other, and hands them over.
+ * Encodes peer messages and hands them to the transport.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. {@link #broadcast} and {@link #send}
- * may be called with locks held, {@link #publishLocally} may not.
+ * <p><b>Threads.</b> Thread-safe. {@link #broadcast} and {@link #send} may be called with locks
+ * held, {@link #publishLocally} may not.
  */
 public final class PeerOutbox {
 
@@ -74,7 +74,7 @@ public final class PeerOutbox {
         peers.send(peer, message(topic, message));
     }
 
-    /** Tells the others of an invalidation in a region that this node does not have. */
+    /** Broadcasts an invalidation for a region that this node does not have. */
     void invalidateElsewhere(String region, Invalidation invalidation) {
         if (!alone()) {
             broadcast(
@@ -86,21 +86,21 @@ public final class PeerOutbox {
         }
     }
 
-    /** Tells the others that a region is removed. */
+    /** Broadcasts the removal of a region. */
     void removeElsewhere(String region) {
         if (!alone()) {
             broadcast(RegionTopics.coordination("remove", region), new PeerMessage.Remove(region));
         }
     }
 
-    /** Tells those in this node who listen to the topic. */
+    /** Publishes a peer message to the subscribers on this node. */
     void publishLocally(TopicName topic, PeerMessage message) {
         if (router.reachesAnyone(topic, MessageKind.CACHE)) {
             router.dispatch(message(topic, message));
         }
     }
 
-    /** The topic of messages that compare how far nodes are. */
+    /** Returns the topic of this node's digests. */
     TopicName gossip() {
         return Taxonomy.CACHE_GOSSIP.topic(node.node());
     }
@@ -122,8 +122,8 @@ public final class PeerOutbox {
     }
 
     /**
-     * The number after which a new region counts what it tells other nodes: none that a removed
-     * region of the same name has used.
+     * Returns the number after which a new region starts its sequence, so that it reuses no number
+     * of a removed region with the same name.
      */
     long initialSequence() {
         return initialSequence.get();

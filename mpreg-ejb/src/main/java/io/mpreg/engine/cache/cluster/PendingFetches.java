@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The questions for everything of a region whose answers somebody waits for.
+ * The requests for a whole region that still await their reply.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class PendingFetches {
 
@@ -22,7 +22,7 @@ final class PendingFetches {
         long count;
     }
 
-    /** Begins to wait for the answer to a question; completes with how many entries it brought. */
+    /** Registers a request. The future completes with the number of entries fetched. */
     CompletableFuture<Long> begin(long round) {
         Fetch fetch = new Fetch();
         open.put(round, fetch);
@@ -30,7 +30,7 @@ final class PendingFetches {
         return fetch.result;
     }
 
-    /** Takes note of a part of an answer, and how many entries it brought. */
+    /** Records one part of a reply and the number of entries it added. */
     void arrived(PeerMessage.State state, long count) {
         Fetch fetch = open.get(state.round());
         if (fetch == null) {

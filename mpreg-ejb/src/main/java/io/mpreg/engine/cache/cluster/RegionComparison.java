@@ -17,13 +17,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes to light while the nodes answer what they hold of a region.
+ * Collects the differences as the replies to a consistency check arrive.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class RegionComparison {
 
-    /** How many differences are listed. */
     private static final int MAX_DIFFERENCES = 1000;
 
     private final String name;
@@ -35,8 +34,10 @@ final class RegionComparison {
     private boolean cut;
 
     /**
+     * Starts a comparison.
+     *
      * @param region the region, if this node has it
-     * @param asked the nodes that are to answer
+     * @param asked the nodes that should reply
      */
     RegionComparison(String name, @Nullable Region region, Set<String> asked) {
         this.name = name;
@@ -44,7 +45,7 @@ final class RegionComparison {
         this.silent = new HashSet<>(asked);
     }
 
-    /** Takes the answer of a node; whether it is the last one that was awaited. */
+    /** Records a reply and returns whether it was the last one awaited. */
     synchronized boolean answered(String from, PeerMessage.Checked answer) {
         if (!silent.remove(from)) {
             return false;
@@ -56,7 +57,7 @@ final class RegionComparison {
         return silent.isEmpty();
     }
 
-    /** Takes what a node says of itself. */
+    /** Records the state that a node reports. */
     synchronized void state(String node, PeerMessage.Checked answer) {
         nodes.put(
                 node,
@@ -64,7 +65,7 @@ final class RegionComparison {
     }
 
     private void compare(String from, Region here, PeerMessage.Checked answer) {
-        // Copies of a source are each node's own: there, only other values are a difference.
+        // In INVALIDATION mode nodes may hold different keys, so only unequal values count.
         boolean same = here.spec().mode() == RegionSpec.Mode.REPLICATED;
         RegionCoordinator coordinator = RegionCoordinator.of(here);
         Set<String> theirs = new HashSet<>();

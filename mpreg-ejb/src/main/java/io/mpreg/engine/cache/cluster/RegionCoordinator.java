@@ -9,14 +9,13 @@ import io.mpreg.engine.time.VectorClock;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps one region in step with the same region on other nodes.
+ * Keeps one region consistent with the same region on other nodes.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. What says so is called under the stripe
- * of the key; it hands messages over and calls nobody.
+ * <p><b>Threads.</b> Thread-safe. The methods declared here are called without a key lock.
  */
 interface RegionCoordinator extends CacheCluster.RegionListener {
 
-    /** A region that is kept in step with nothing. */
+    /** The coordinator of LOCAL regions, which does nothing. */
     RegionCoordinator LOCAL = new RegionCoordinator() {};
 
     /** Returns the coordinator that {@link PeerCluster} attached to a region. */
@@ -24,40 +23,40 @@ interface RegionCoordinator extends CacheCluster.RegionListener {
         return (RegionCoordinator) region.listener();
     }
 
-    /** Something was invalidated here, at the request of somebody here; without locks. */
+    /** Passes on an invalidation that a local caller requested. */
     default void invalidated(Invalidation invalidation) {}
 
-    /** Takes what another node tells of this region; without locks. */
+    /** Handles a peer's message about this region. */
     default void receive(String from, PeerMessage message) {}
 
-    /** Learns how far another node is; without locks. */
+    /** Compares a peer's progress with this node's. */
     default void digestReceived(String from, PeerMessage.Digest digest) {}
 
-    /** Does what is due; now and then, without locks. */
+    /** Does the periodic work. */
     default void tick() {}
 
-    /** Adds how far this node is. */
+    /** Adds this region's progress to a digest. */
     default void digest(DigestBuilder parts) {}
 
-    /** The fingerprints of the entries here; unknown if they are nobody else's business. */
+    /** Returns the fingerprints of the local entries; unknown for a LOCAL region. */
     default RegionFingerprints fingerprints() {
         return RegionFingerprints.UNKNOWN;
     }
 
-    /** The print of the entry of a key; 0 if there is none. */
+    /** Returns the fingerprint of a key's entry, or 0 if it has none. */
     default long fingerprint(String key) {
         return 0;
     }
 
-    /** How far this node is with what each node told. */
+    /** Returns the sequence number reached for each sender. */
     default VectorClock held() {
         return VectorClock.ZERO;
     }
 
-    /** Makes this node like another where that one is right, in the background. */
+    /** Starts to repair this region from a peer in the background. */
     default void repair(String peer) {}
 
-    /** Asks another node for everything; completes with how many entries that brought. */
+    /** Requests the whole region from a peer; completes with the number of entries fetched. */
     default CompletableFuture<Long> fetch(String peer) {
         return CompletableFuture.completedFuture(0L);
     }

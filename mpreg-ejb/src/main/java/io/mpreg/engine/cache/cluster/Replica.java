@@ -21,10 +21,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has of a replicated region: makes entries of what others wrote, and takes those
- * out that do not count any more.
+ * The local copy of a replicated region. It turns the writes of peers into entries and removes
+ * superseded entries.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; holds one stripe at a time.
+ * <p><b>Threads.</b> Thread-safe; holds one key lock at a time.
  */
 final class Replica {
 
@@ -48,10 +48,10 @@ final class Replica {
     }
 
     /**
-     * Makes known what somebody wrote, and shows it if it counts.
+     * Merges a write and makes it visible if it wins.
      *
-     * @param known what its teller holds
-     * @return whether it was news
+     * @param known the sender's progress
+     * @return whether the write was new to this node
      */
     boolean apply(WriteRecord record, VectorClock known) {
         KeyRef id = new KeyRef(region.name(), record.key());
@@ -118,7 +118,7 @@ final class Replica {
         }
     }
 
-    /** Whether who holds that much knew of an entry of this region. */
+    /** Returns whether a node with the given progress had seen an entry of this region. */
     private boolean knew(RegionEntry entry, VectorClock known) {
         if (Region.of(entry) != region) {
             return false;
@@ -131,7 +131,7 @@ final class Replica {
         return known.of(stamp.owner()) >= stamp.sequence();
     }
 
-    /** Drops what nodes wrote of which writes are missing. */
+    /** Drops the writes of the nodes whose sequences have a gap. */
     void lost(List<String> owners) {
         List<KeyRef> dropped = new ArrayList<>();
         region.counters().countGap();
@@ -146,7 +146,7 @@ final class Replica {
         cascade.dropDependentsLocally(dropped);
     }
 
-    /** Keeps of writes only the stamps. */
+    /** Discards the content of writes and keeps their stamps. */
     void forget(List<WriteRecord> dead) {
         List<KeyRef> dropped = new ArrayList<>();
         dead.forEach(record -> forget(record, dropped));

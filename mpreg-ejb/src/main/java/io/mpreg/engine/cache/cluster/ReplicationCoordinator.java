@@ -25,14 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates a region of which every node holds everything.
+ * Coordinates a region in REPLICATED mode, where every node holds every entry.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. The order of locks is the stripe of a
- * key, then {@code order}.
+ * <p><b>Threads.</b> Thread-safe. Lock order: the key lock, then {@code order}.
  */
 final class ReplicationCoordinator implements RegionCoordinator {
 
-    /** How many comparisons are remembered. */
+    /** The number of comparison rounds to remember. */
     private static final int COMPARISONS = 16;
 
     private final Region region;
@@ -48,7 +47,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
     private final PendingFetches fetches = new PendingFetches();
     private long own;
 
-    /** The last questions that were comparisons. */
+    /** The latest rounds that were comparisons. */
     private final Deque<Long> comparisons = new ArrayDeque<>();
 
     ReplicationCoordinator(
@@ -94,7 +93,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     @Override
     public void dropped(String key) {
-        // Told also of a key that is not known here any more: others may have it.
+        // Replicated even if the key is unknown here, because a peer may still have it.
         replicate(key, 0, stamp -> WriteRecord.gone(key, stamp), null);
     }
 
@@ -134,7 +133,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     @Override
     public void invalidated(Invalidation invalidation) {
-        // Of a key this node told already; what depends on it may be at others only.
+        // The removal of a key is already replicated, but peers may hold other dependents.
         Invalidation.By by =
                 invalidation.by() == Invalidation.By.KEY
                         ? Invalidation.By.DEPENDENCY
@@ -171,7 +170,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         boolean gap;
         synchronized (order) {
             if (progress.had(stamp.owner(), stamp.sequence())) {
-                // Perhaps what came after it is forgotten, and it would seem to be new.
+                // A duplicate. It could look new if the write that replaced it is forgotten.
                 return;
             }
             gap = progress.detectGap(stamp.owner(), stamp.sequence());
@@ -258,11 +257,9 @@ final class ReplicationCoordinator implements RegionCoordinator {
     }
 
     /*
-     * What was here before and is not known any more has been taken away, was written over, or left
-     * by itself. In the first two cases somebody who has not heard of it yet, or who is compared
-     * with because one of the two is wrong, must not bring it back.
+     * A write that was received and is now forgotten was removed, overwritten, evicted or expired. In the first two cases it must not come back, neither from a peer that lags behind nor through a comparison, where either node may be wrong.
      */
-    /** Takes what an answer says of a write; whether it is news. */
+    /** Merges one write of a state transfer and returns whether it was new. */
     private boolean received(
             WriteRecord record, PeerMessage.State state, boolean had, boolean compares) {
         boolean believed = !had || records.of(record.key()) != null;
@@ -326,7 +323,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         return mismatches.differs(from, theirs.equals(progress.held()));
     }
 
-    /** Asks another node for what it has where it differs. */
+    /** Asks a peer for the parts whose fingerprints differ. */
     private void compare(String peer) {
         PeerMessage.Ask question;
         synchronized (order) {
@@ -368,7 +365,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     private PeerMessage.Ask question() {
         synchronized (order) {
-            // Also what this node wrote itself and does not have any more.
+            // Also ask for this node's own writes, which it may no longer have.
             VectorClock held = progress.held().with(outbox.self(), 0);
             return new PeerMessage.Ask(
                     region.name(), progress.ask(), held, RegionFingerprints.UNKNOWN);

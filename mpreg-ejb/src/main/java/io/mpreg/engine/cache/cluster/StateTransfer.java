@@ -17,16 +17,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives other nodes what they lack of a replicated region, and gathers what comes in several parts.
+ * Sends peers the writes they lack, and collects replies that arrive in several parts.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class StateTransfer {
 
     private static final int PART_FACTS = 512;
     private static final int PART_BYTES = 256 << 10;
 
-    /** How many answers are gathered at the same time. */
     private static final int MAX_PARTIAL_REPLIES = 16;
 
     private final Region region;
@@ -34,7 +33,7 @@ final class StateTransfer {
     private final WriteTable records;
     private final Map<Long, PartialReply> answers = new LinkedHashMap<>();
 
-    /** The parts of an answer that have come. */
+    /** The parts of a reply received so far. */
     private static final class PartialReply {
         final Set<Integer> parts = new HashSet<>();
         final Map<String, Set<WriteStamp>> seen = new HashMap<>();
@@ -52,9 +51,9 @@ final class StateTransfer {
     }
 
     /**
-     * Sends what an asker lacks.
+     * Sends the writes that the requester lacks.
      *
-     * @param held what this node holds without a gap
+     * @param held this node's progress without gaps
      */
     void answer(String asker, PeerMessage.Ask ask, VectorClock held) {
         VectorClock forgotten = records.forgotten();
@@ -70,14 +69,14 @@ final class StateTransfer {
         long[] bytes = new long[1];
         records.forEach(
                 (key, known) -> {
-                    // All or none, also those of which only the stamp is left: one of several
-                    // would count for more than it does.
+                    // Send all siblings or none, including bare stamps. A losing write sent alone
+                    // could win at the receiver.
                     if (RegionFingerprints.within(complete, key)
                             || lacks(ask.held(), known.siblings())) {
                         known.siblings().records().forEach(record -> add(packets, record, bytes));
                     }
                 });
-        // Read last: what is not among the facts because it left meanwhile is among these.
+        // Read last, so that it covers writes that were evicted during the iteration.
         VectorClock left = records.evictedAndForgotten();
         for (int part = 0; part < packets.size(); part++) {
             outbox.send(
@@ -117,7 +116,7 @@ final class StateTransfer {
         last.add(record);
     }
 
-    /** Takes a part of an answer; whether it is the last one that was missing. */
+    /** Records a part and returns whether the reply is now complete. */
     synchronized boolean complete(PeerMessage.State state) {
         PartialReply answer = answers.computeIfAbsent(state.round(), round -> new PartialReply());
         if (answers.size() > MAX_PARTIAL_REPLIES) {
@@ -132,9 +131,9 @@ final class StateTransfer {
     }
 
     /**
-     * What is live here, although who sent everything knew of it and does not have it any more.
+     * Returns the live local writes that the sender has seen but no longer has.
      *
-     * @param sure whether only what cannot have left there by itself
+     * @param sure whether to leave out writes that the sender may have evicted
      */
     synchronized List<WriteRecord> unknownTo(PeerMessage.State state, boolean sure) {
         List<WriteRecord> unknown = new ArrayList<>();

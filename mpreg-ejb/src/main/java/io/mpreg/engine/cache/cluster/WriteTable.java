@@ -16,23 +16,21 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replicated region knows of each key: the writes of which none knew of another, and the
- * entry that shows the one that counts. Also of keys that have no entry (tombstones), within a
- * number and for a time.
+ * The replication state of each key: its concurrent writes and the entry of the winner. Keys
+ * without an entry stay as tombstones, limited in number and age.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; a key is changed under its stripe, but
- * for {@link #evicted}.
+ * <p><b>Threads.</b> Thread-safe. A key changes under its lock, except in {@link #evicted}.
  */
 final class WriteTable {
 
     /**
-     * What is known of a key.
+     * The state of one key.
      *
-     * @param visible the entry of the write that counts, while it is kept here
+     * @param visible the entry of the winning write, while this node stores it
      */
     record KeyState(Siblings siblings, @Nullable RegionEntry visible) {}
 
-    /** About how many bytes of heap a key takes that has no entry. */
+    /** The estimated heap size of a tombstone. */
     private static final int TOMBSTONE_BYTES = 500;
 
     private record Tombstone(String key, long nanos) {}
@@ -50,9 +48,7 @@ final class WriteTable {
     private final FingerprintSums fingerprints = new FingerprintSums();
     private final ConflictResolver resolver;
 
-    /**
-     * @param heap what it keeps of keys without an entry is booked there
-     */
+    /** Creates a table that charges its tombstones to {@code heap}. */
     WriteTable(ConflictResolver resolver, int maxTombstones, long tombstoneNanos, RegionHeap heap) {
         this.heap = heap;
         this.resolver = resolver;
@@ -64,7 +60,7 @@ final class WriteTable {
         return table.get(key);
     }
 
-    /** What somebody knows who writes a key now. */
+    /** Returns the vector clock on which a new write of the key builds. */
     VectorClock clock(@Nullable KeyState held) {
         return held == null ? floor : held.siblings().clock();
     }
@@ -76,7 +72,7 @@ final class WriteTable {
         }
     }
 
-    /** Learns that an entry is not kept here any more. */
+    /** Records that this node no longer stores an entry. */
     void evicted(RegionEntry entry, long now) {
         boolean[] changed = new boolean[1];
         table.computeIfPresent(
@@ -101,44 +97,42 @@ final class WriteTable {
         table.forEach(action);
     }
 
-    /** The last write of each node that is not known any more. */
+    /** Returns the latest forgotten write of each node. */
     VectorClock forgotten() {
         return forgotten;
     }
 
-    /** The last write of each node that left by itself and is not known any more. */
+    /** Returns each node's latest write that was evicted or expired and then forgotten. */
     VectorClock evictedAndForgotten() {
         return evictedAndForgotten;
     }
 
-    /** Which of several writes counts. */
     ConflictResolver resolver() {
         return resolver;
     }
 
-    /** Whether a write that is not known any more can have left by itself. */
+    /** Returns whether a forgotten write may have been evicted or expired. */
     boolean mayHaveBeenEvicted(WriteStamp stamp) {
         return evictedAndForgotten.of(stamp.owner()) >= stamp.sequence();
     }
 
-    /** The write that counts of what is known of a key. */
     WriteStamp winningStamp(KeyState held) {
         return held.siblings().winner(resolver).stamp();
     }
 
-    /** The fingerprints of the entries that are kept. */
+    /** Returns the fingerprints of the stored entries. */
     RegionFingerprints fingerprints() {
         return fingerprints.now();
     }
 
-    /** The print of the entry of a key; 0 if there is none. */
+    /** Returns the fingerprint of a key's entry, or 0 if it has none. */
     long fingerprint(String key, @Nullable KeyState held) {
         return held == null || held.visible() == null
                 ? 0
                 : RegionFingerprints.of(key, winningStamp(held));
     }
 
-    /** Forgets keys that have had no entry for a long time. */
+    /** Forgets the tombstones beyond the limits of age and number. */
     void purge(long now) {
         Tombstone oldest;
         while ((oldest = tombstones.peek()) != null

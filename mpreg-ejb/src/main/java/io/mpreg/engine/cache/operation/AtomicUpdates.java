@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Atomic operations and data structures: read, compute and write an entry while nobody else does.
+ * Atomic and data structure operations. Each reads, computes and writes under the key lock.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class AtomicUpdates {
 
@@ -66,7 +66,9 @@ final class AtomicUpdates {
     }
 
     /**
-     * @param present the region if there is one; it is made only if the operation writes
+     * Applies an operation to a data structure.
+     *
+     * @param present the region, if it exists; only an operation that writes creates it
      */
     StructureResult structure(
             Supplier<Region> obtain,
@@ -107,8 +109,7 @@ final class AtomicUpdates {
     }
 
     /*
-     * A change in place cannot be taken back. One that may turn out not to be allowed works on a
-     * copy, whose JSON tells.
+     * A change in place cannot be undone. A change that might exceed a limit works on a copy, whose JSON is checked before it is stored.
      */
     private boolean fits(Region region, MutableStructure live, StructureArguments given) {
         long size = (long) live.bytes() + given.size();

@@ -6,9 +6,9 @@ import io.mpreg.engine.cache.region.CacheCluster;
 import io.mpreg.engine.cache.region.Regions;
 
 /**
- * The parts that a region's clients work with.
+ * The collaborators that all region clients share.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class CacheContext {
 

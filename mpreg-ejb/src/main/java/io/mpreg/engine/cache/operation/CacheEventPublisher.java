@@ -32,15 +32,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the router and the monitor what happens in the cache, and is where messages leave that keep
- * other nodes in step. Nothing is built that nobody would receive.
+ * Reports cache events to the router and the monitor. It builds a message only if the topic has a
+ * receiver.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Called without locks held, because
- * receivers run on the calling thread.
+ * <p><b>Threads.</b> Thread-safe. Called without locks held, because receivers run on the calling
+ * thread.
  */
 public final class CacheEventPublisher {
 
-    /** The header that names the invalidation rules on a message's way, parted by commas. */
+    /** The header with the comma-separated ids of the rules that caused a message. */
     static final String RULES_HEADER = "cacheRules";
 
     private final Clock clock;
@@ -89,13 +89,13 @@ public final class CacheEventPublisher {
         publish(region, CacheEvent.PUT, entry.key(), entry, cause);
     }
 
-    /** An entry came from another node. */
+    /** Reports an entry received from a peer. */
     public void replicated(RegionEntry entry, ChangeCause cause) {
         recordEvent("cache.replicated", entry.id(), cause);
         publish(Region.of(entry), CacheEvent.PUT, entry.key(), entry, cause);
     }
 
-    /** Nodes wrote a key without knowing of each other. */
+    /** Reports concurrent writes of a key, each described as a JSON tree. */
     public void conflict(Region region, String key, List<?> values) {
         KeyRef id = new KeyRef(region.name(), key);
         ChangeCause cause = ChangeCause.current();
@@ -117,7 +117,7 @@ public final class CacheEventPublisher {
         publish(Region.of(entry), CacheEvent.REMOVE, entry.key(), null, cause);
     }
 
-    /** A region was removed; of its entries each was told. */
+    /** Reports the removal of a region. Its entries are reported separately. */
     void removed(Region region, ChangeCause cause) {
         KeyRef id = new KeyRef(region.name(), "#");
         recordEvent("cache.region.removed", id, cause);
@@ -130,7 +130,7 @@ public final class CacheEventPublisher {
         }
     }
 
-    /** A key is invalid now, whether or not this node had it. */
+    /** Reports an invalidated key, whether or not this node had an entry for it. */
     public void invalidated(KeyRef id, @Nullable RegionEntry dropped, ChangeCause cause) {
         if (dropped != null) {
             recordEvent("cache.invalidated", id, cause);
@@ -163,8 +163,7 @@ public final class CacheEventPublisher {
     }
 
     /*
-     * Reads and writes are counted by the region. What ties them to others is remembered in full; of the rest
-     * one in some, so that a timeline shows that there were any.
+     * The region counts all reads. The monitor records every read with a correlation id and a sample of the others, so that a timeline shows that reads happened.
      */
     void hit(Region region, RegionEntry entry, long hits, ChangeCause cause) {
         if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, hits, cause)) {
@@ -192,9 +191,7 @@ public final class CacheEventPublisher {
     }
 
     /*
-     * Of a writing that belongs to nothing else, an id of its own: its version tells it from the
-     * others of its region, and regions are far apart. An id of the source would have to be above
-     * all others, which nobody asks for here.
+     * Derives an id for a write without a correlation id. The version is unique within the region, and the name's hash spreads regions apart. An id from UlidSource would be strictly increasing, which is not needed here.
      */
     private Ulid writeId(RegionEntry entry) {
         long region = (long) Region.of(entry).name().hashCode() << Integer.SIZE;

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why something is done to the cache.
+ * The origin of a cache operation.
  *
- * @param correlation what ties it to others, where that is known
- * @param rules the ids of the invalidation rules on the way, the first one first
- * @param remote whether another node did it and told the others itself
+ * @param correlation the correlation id, if known
+ * @param rules the ids of the invalidation rules that led here, in order
+ * @param remote whether a peer made the change and has notified the other nodes
  */
 public record ChangeCause(Optional<String> correlation, List<String> rules, boolean remote) {
 
-    /** A request of which nothing more is known. */
+    /** A local request without a correlation id. */
     public static final ChangeCause REQUEST = new ChangeCause(Optional.empty(), List.of(), false);
 
     public ChangeCause {
@@ -25,19 +25,17 @@ public record ChangeCause(Optional<String> correlation, List<String> rules, bool
         return correlation.isEmpty() ? REQUEST : new ChangeCause(correlation, List.of(), false);
     }
 
-    /** What the calling thread works on. */
+    /** Returns a cause with the calling thread's correlation id. */
     static ChangeCause current() {
         return of(Correlation.current());
     }
 
-    /**
-     * The same, or what the calling thread works on if nothing is known of what ties it to others.
-     */
+    /** Returns this cause if it has a correlation id, otherwise {@link #current}. */
     ChangeCause orCurrent() {
         return correlation.isPresent() ? this : current();
     }
 
-    /** Something that another node did, of which the calling thread has learned. */
+    /** Returns the cause for the peer message that the calling thread is handling. */
     public static ChangeCause ofPeer() {
         return new ChangeCause(Correlation.current(), List.of(), true);
     }

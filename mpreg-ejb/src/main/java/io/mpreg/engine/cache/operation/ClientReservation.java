@@ -7,9 +7,9 @@ import io.mpreg.engine.gate.ClientContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a value that a caller computes.
+ * A key reserved through the public API. It encodes the value with the caller's codec.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 record ClientReservation(
         EntryLoader.ReservedLoad place, InvalidationCascade cascade, ClientContext context)

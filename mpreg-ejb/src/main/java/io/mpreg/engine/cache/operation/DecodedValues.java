@@ -19,17 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that one client read lately, as objects, so that they are decoded once. Only values
- * that nobody can change are kept: strings, boxed primitives, numbers, points in time, enums, and
- * records of nothing else.
+ * A client's recently decoded values, kept to avoid decoding them again. Only immutable values are
+ * kept: strings, boxed primitives, numbers, times, enums, and records of these.
  *
- * <p>They are held softly, since no budget knows of them: the virtual machine lets go of them when
- * memory is short.
+ * <p>The memory budget does not cover them, so they are held by a soft reference.
  *
- * <p>It belongs to the client and not to the entries, so that the node holds no object of an
- * application's class after the application has gone.
+ * <p>They belong to the client rather than the entry, so that the node holds no object of an
+ * undeployed application.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads: slots are immutable and may be lost.
+ * <p><b>Threads.</b> Thread-safe: slots are immutable and may be lost.
  */
 final class DecodedValues {
 
@@ -64,7 +62,7 @@ final class DecodedValues {
         this.codec = codec;
     }
 
-    /** The value of an entry as an object; empty where it is JSON null. */
+    /** Returns the decoded value of an entry, or empty for JSON null. */
     <T> Optional<T> of(RegionEntry entry, Class<T> type) {
         @Nullable Slot[] table = slots.get();
         int at = System.identityHashCode(entry) & SLOTS - 1;

@@ -24,10 +24,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads what a region does not have: of the callers that miss a key at the same time one loads, on
- * its own thread, and the others wait for it.
+ * Single-flight loading. If several callers miss a key at once, one loads it on its own thread and
+ * the others wait.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class EntryLoader {
 
@@ -47,7 +47,7 @@ public final class EntryLoader {
         this.timeout = timeout;
     }
 
-    /** What is loaded, for whom and by which means. */
+    /** The arguments of a load. */
     record Request<T>(
             Region region,
             String key,
@@ -82,8 +82,8 @@ public final class EntryLoader {
     }
 
     /**
-     * The entry of a key whose load has just begun: one that ended just before has left it. Who has
-     * joined meanwhile looks for it too, since it may be gone by now.
+     * Returns an entry that appeared just before the load was registered, and ends the load in that
+     * case. Callers that joined meanwhile must look again, because the entry may be gone by now.
      */
     private @Nullable RegionEntry present(InFlightLoad load, Region region) {
         RegionEntry present = region.peek(load.id().key());
@@ -94,10 +94,7 @@ public final class EntryLoader {
         return present;
     }
 
-    /**
-     * Loads an entry anew on the caller's executor. If that fails the entry stays, and the next
-     * reader that finds it old tries again.
-     */
+    /** Reloads an entry on the caller's executor. After a failure the old entry stays. */
     <T> void refresh(Request<T> request, RegionEntry old) {
         try {
             request.context()
@@ -132,7 +129,7 @@ public final class EntryLoader {
         }
     }
 
-    /** Reserves the place of a value, for which others wait; empty if there is one, or will be. */
+    /** Registers a load that other callers can join; empty if the key has an entry or a load. */
     public Optional<ReservedLoad> reserve(
             Region region, String key, PutOptions options, ChangeCause cause) {
         InFlightLoad mine = new InFlightLoad(new KeyRef(region.name(), key), options, null);
@@ -142,10 +139,9 @@ public final class EntryLoader {
     }
 
     /**
-     * Reserves the place of a value that somebody outside the node loads. Nobody waits for it, so
-     * it may never come.
+     * Registers a load that runs outside the node. It may never complete, so no caller can join it.
      *
-     * @param old the entry that is to be replaced; null if there is none
+     * @param old the entry being refreshed, or null
      */
     ReservedLoad reserveDetached(
             Region region,
@@ -158,7 +154,7 @@ public final class EntryLoader {
         return new ReservedLoad(mine, region, options, cause, old);
     }
 
-    /** A load that somebody else carries out. */
+    /** A load whose value the holder of a reservation supplies. */
     public final class ReservedLoad {
 
         private final InFlightLoad load;
@@ -189,7 +185,7 @@ public final class EntryLoader {
             return options;
         }
 
-        /** Keeps the value unless something came between; returns the entry if it did. */
+        /** Stores the value and returns its entry, or null if the value was not stored. */
         public @Nullable RegionEntry keep(Payload value, PutOptions how) {
             if (!load.result().complete(value)) {
                 return null;
@@ -301,7 +297,7 @@ public final class EntryLoader {
         }
     }
 
-    /** The same failure, with the stack of whom it is told. */
+    /** Copies a failure so that it has the waiting caller's stack trace. */
     private static MpregException copyFailure(KeyRef id, @Nullable Throwable failure) {
         if (failure instanceof MpregException known) {
             Throwable cause = known.getCause() == null ? known : known.getCause();

@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes entries out together with everything that depends on them.
+ * Drops entries together with their transitive dependents.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads; holds one stripe at a time.
+ * <p><b>Threads.</b> Thread-safe; holds one key lock at a time.
  */
 public final class InvalidationCascade {
 
@@ -100,10 +100,7 @@ public final class InvalidationCascade {
         }
     }
 
-    /**
-     * Takes out what depends on a key that another node took out and told everybody of, except what
-     * that one takes out itself.
-     */
+    /** Drops the dependents of a key that a peer removed, except those the peer drops itself. */
     public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent) {
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         dropDependents(
@@ -119,9 +116,7 @@ public final class InvalidationCascade {
         processEvictions();
     }
 
-    /**
-     * Takes out, on this node only, what depends on keys that this node does not trust any more.
-     */
+    /** Drops the dependents of keys that may be stale, on this node only. */
     public void dropDependentsLocally(List<KeyRef> keys) {
         if (keys.isEmpty()) {
             return;
@@ -136,7 +131,7 @@ public final class InvalidationCascade {
         processEvictions();
     }
 
-    /** Takes out the entry of a key; what depends on it is invalidated. */
+    /** Removes the entry of a key and invalidates its dependents. */
     boolean remove(KeyRef id, ChangeCause cause) {
         Region region = regions.find(id.region());
         RegionEntry entry = region == null ? null : region.drop(id);
@@ -151,7 +146,7 @@ public final class InvalidationCascade {
         return entry != null;
     }
 
-    /** Takes out all entries of a region; what depends on them in others is invalidated. */
+    /** Removes all entries of a region and invalidates their dependents in other regions. */
     long clear(Region region, ChangeCause cause) {
         Collection<KeyRef> keys = region.markLoadsStale(load -> true);
         long count = 0;
@@ -175,9 +170,9 @@ public final class InvalidationCascade {
     }
 
     /**
-     * Removes a region with all its entries; what depends on them in others is invalidated.
+     * Removes a region and invalidates the dependents of its entries.
      *
-     * @return whether it was there
+     * @return whether the region existed
      */
     public boolean removeRegion(String name, ChangeCause cause) {
         Region region = regions.remove(name);
@@ -205,7 +200,10 @@ public final class InvalidationCascade {
         return region != null;
     }
 
-    /** Looks after what left by itself: takes out what depended on it, and tells of it. */
+    /**
+     * Finishes evictions and expiries outside the locks: reclaims memory, drops orphaned dependents
+     * and publishes the events.
+     */
     public void processEvictions() {
         if (!shared.evictionsPending()) {
             return;
@@ -225,12 +223,12 @@ public final class InvalidationCascade {
         }
     }
 
-    /** How an entry is taken out, or its successor, if it fits; null if it does not. */
+    /** Drops the current entry of a key if it matches, and returns it; otherwise returns null. */
     private interface Dropper {
         @Nullable RegionEntry drop(RegionEntry entry, Predicate<RegionEntry> fits);
     }
 
-    /** Takes out what depends on the keys, through any number of steps, except what is kept. */
+    /** Drops the transitive dependents of the keys, except the keys in {@code kept}. */
     private void dropDependents(
             Collection<KeyRef> from, Set<KeyRef> kept, Map<KeyRef, RegionEntry> dropped) {
         dropDependents(
@@ -249,7 +247,7 @@ public final class InvalidationCascade {
         Deque<KeyRef> open = new ArrayDeque<>(from);
         while (!open.isEmpty()) {
             KeyRef id = open.remove();
-            // Loads first: one that ends meanwhile has filed its entry by then.
+            // Loads first: a load that completes meanwhile has indexed its entry by then.
             for (KeyRef loading :
                     shared.loads()
                             .markAllStale(f -> f.inputs().contains(id) && !kept.contains(f.id()))) {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Invalidates something when a message comes on a topic. A rule that is on a message's way already
- * does not act on it again, so rules that set off each other come to an end.
+ * Applies an invalidation whenever a message arrives on a topic. A rule ignores messages that it
+ * caused, so rules that trigger each other terminate.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class InvalidationRule implements RouteReceiver {
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Pages through the keys of a region in their order; the cursor is the last key of a page. A key
- * that is there from the first page to the last is seen exactly once, whatever happens to others.
+ * Pages through the keys of a region in sorted order; the cursor is the last key of a page. A key
+ * that exists throughout the scan appears exactly once.
  */
 final class KeyScan {
 

@@ -41,9 +41,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One region on behalf of one caller.
+ * One caller's client of one region.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class RegionClient implements CacheClient {
 
@@ -52,7 +52,7 @@ public final class RegionClient implements CacheClient {
     private final String name;
     private final ChangeCause cause;
 
-    /** Whether everything is to be remembered, because others belong to it. */
+    /** True if the client has a correlation id, so that the monitor records every read. */
     private final boolean correlated;
 
     private final AtomicUpdates updates;
@@ -83,7 +83,7 @@ public final class RegionClient implements CacheClient {
 
     @Override
     public Optional<Value> get(String key) {
-        // Of a cache that is closed there is nothing to glance at.
+        // No check for a closed cache is needed here: it has no hot slots.
         Region region = correlated ? null : known;
         Payload hot = region == null ? null : region.readHot(key);
         if (hot == null) {
@@ -150,7 +150,7 @@ public final class RegionClient implements CacheClient {
                     old ? Optional.of(reserve(key, options, entry)) : Optional.empty());
         }
         CacheReservation place = reserve(key, options, null);
-        // It may have been written before the place was reserved.
+        // The key may have been written between the miss and the reservation.
         RegionEntry present = obtain().peek(key);
         if (present != null) {
             place.close();
@@ -348,7 +348,7 @@ public final class RegionClient implements CacheClient {
     }
 
     private @Nullable RegionEntry missed(@Nullable Region region, String key) {
-        // Only now: whatever has an entry was checked when that was written.
+        // Validated only on a miss: the key of an entry was validated when it was written.
         CacheNames.key(key);
         if (region != null) {
             long misses = region.countMiss();

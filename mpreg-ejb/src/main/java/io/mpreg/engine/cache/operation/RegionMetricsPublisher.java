@@ -22,7 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The figures of all regions, on request and from time to time as messages.
+ * Publishes the metrics of each region periodically.
  *
  * <p><b>Threads.</b> {@link #tick} is called by one thread at a time.
  */
@@ -52,7 +52,7 @@ public final class RegionMetricsPublisher {
         this.last = clock.nanos();
     }
 
-    /** Publishes figures if it is time and somebody listens. */
+    /** Publishes the metrics that have receivers, if the interval has passed. */
     public void tick() {
         long now = clock.nanos();
         if (now - last < interval) {

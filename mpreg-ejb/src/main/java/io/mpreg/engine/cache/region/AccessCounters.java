@@ -9,15 +9,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /*
- * An adder takes an atomic instruction, which waits for every load before it: reads would find what
- * they look for in memory one after the other instead of several at a time. A cell that one thread
- * only writes to needs none. Cells know their threads weakly, so that none is kept from going, and a
- * cell whose thread has ended is given to the next one.
+ * A LongAdder uses an atomic instruction, which waits for all earlier memory loads and so stops successive reads from overlapping. A cell with a single writer needs no such instruction. Cells refer to their threads weakly, and the place of a finished thread is reused.
  */
 /**
- * How often a region was read and written. Nothing is lost, whoever does so at the same time.
+ * Exact counts of a region's hits, misses and writes.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class AccessCounters {
 
@@ -31,9 +28,9 @@ final class AccessCounters {
     private final LongAdder otherWrites = new LongAdder();
 
     /**
-     * Counts a read that found something.
+     * Counts a hit.
      *
-     * @return how many the calling thread counted, or perhaps all of those without a cell
+     * @return the calling thread's count, or the shared count if the thread has no cell
      */
     long hit() {
         Cell cell = mine();
@@ -44,7 +41,7 @@ final class AccessCounters {
         return otherHits.sum();
     }
 
-    /** Counts a read that found nothing, as {@link #hit}. */
+    /** Counts a miss; see {@link #hit}. */
     long miss() {
         Cell cell = mine();
         if (cell != null) {
@@ -103,7 +100,7 @@ final class AccessCounters {
                 return cell;
             }
         }
-        // Nobody waits for a place to count in.
+        // Never wait for a cell: the shared counters will do.
         return claiming.tryLock() ? claimed(self) : null;
     }
 
@@ -129,7 +126,7 @@ final class AccessCounters {
         }
     }
 
-    /** The counts of one thread, far enough from those of others to share no cache line. */
+    /** The counts of one thread, padded against false sharing. */
     private static final class Cell {
 
         static final int HITS = 16;

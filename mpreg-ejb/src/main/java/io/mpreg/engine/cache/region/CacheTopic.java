@@ -7,9 +7,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic on which something is told again and again, as long as somebody listens.
+ * A topic that a region publishes on often, with a cached check for receivers.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class CacheTopic {
 
@@ -24,11 +24,7 @@ public final class CacheTopic {
         return topic;
     }
 
-    /**
-     * Whether anybody would receive a message on it.
-     *
-     * @param router the node's
-     */
+    /** Returns whether the node's router has a receiver for the topic. */
     public boolean hasReceivers(Router router) {
         BooleanSupplier known = audience;
         if (known == null) {

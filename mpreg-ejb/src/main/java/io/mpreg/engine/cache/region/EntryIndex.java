@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which entries belong to a word or key.
+ * An index from a tag or an input key to entries, in insertion order.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class EntryIndex<K> {
 
@@ -35,10 +35,7 @@ public final class EntryIndex<K> {
                 });
     }
 
-    /**
-     * The entries of a key as of one moment: an entry that took the place of another is there, or
-     * the other one is.
-     */
+    /** Returns a snapshot. During a replacement it holds the old entry, the new one, or both. */
     public List<RegionEntry> of(K key) {
         if (!entries.containsKey(key)) {
             return List.of();

@@ -9,28 +9,27 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A load under way, from before it reads anything until its value is kept or not.
+ * A load, from before it reads its source until its value is stored or discarded.
  *
  * <pre>
- * state    event                                        next
- * under way  the value has come                         kept: filed as an entry, then landed
- *            the key turns out to have an entry         landed; those who wait look again
- *            the key was written or invalidated         spoiled
- *            loading failed                             landed; those who wait get the failure
- * spoiled    the value has come                         not kept; only those who wait already get it
+ * state      event                        result
+ * in flight  the value arrives            stored, then unregistered
+ *            the key already has an entry unregistered; waiters look again
+ *            write or invalidation        stale
+ *            the loader fails             unregistered; waiters get the failure
+ * stale      the value arrives            not stored; only current waiters get it
  * </pre>
  *
- * <p><b>Invariant.</b> Who asks for a key after an invalidation of it has returned finds neither an
- * entry nor a load from before the invalidation. It holds because a load is under way before it
- * reads anything, because its value is an entry before the load has landed, and because an
- * invalidation spoils loads before it takes entries out, and with each entry whatever is under way
- * for its key.
+ * <p><b>Invariant.</b> After an invalidation returns, a reader finds no earlier entry or load of
+ * the key. Three rules ensure this. A load is registered before it reads its source. Its entry is
+ * stored before it is unregistered. An invalidation marks loads stale before it drops entries, and
+ * again for each key that it drops.
  *
- * <p><b>Threads.</b> {@code spoiled} is read and written under the stripe of the key.
+ * <p><b>Threads.</b> The key lock guards {@code stale}.
  */
 public final class InFlightLoad {
 
-    /** The result of a load that was none: the key has an entry, or had one a moment ago. */
+    /** The marker result that makes waiters retry, because the key had an entry after all. */
     public static final Payload LOOK_AGAIN = Payload.json("null");
 
     private final KeyRef id;
@@ -42,8 +41,10 @@ public final class InFlightLoad {
     private boolean stale;
 
     /**
-     * @param options name the words and keys by which the value can be invalidated
-     * @param owner the thread that loads; null if that is not one thread
+     * Creates a load.
+     *
+     * @param options supplies the tags and inputs that can invalidate the load
+     * @param owner the loading thread, or null if the load is not bound to one
      */
     public InFlightLoad(KeyRef id, PutOptions options, @Nullable Thread owner) {
         this.id = id;
@@ -72,7 +73,9 @@ public final class InFlightLoad {
         return result;
     }
 
-    /** The same for loads of a key between whose beginnings nothing has happened to it. */
+    /**
+     * Returns an id shared by loads of a key that started with no change to the key between them.
+     */
     public String generation() {
         return generation;
     }

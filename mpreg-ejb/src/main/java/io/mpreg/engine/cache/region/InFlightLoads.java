@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loads under way. Others can join the one of a key, of which there is one at the most; apart
- * from these are loads that somebody outside the node carries out, of which a key may have several.
- * A load that an invalidation or another write met is spoiled: those who wait for it get its value,
- * but it is not kept, and nobody joins it any more. {@link InFlightLoad} says what holds.
+ * The loads in flight. A key has at most one load that callers can join, and any number of detached
+ * loads that run outside the node. A write or invalidation marks them stale: current waiters get
+ * the value, but it is not stored and no further caller joins. See {@link InFlightLoad} for the
+ * invariant.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class InFlightLoads {
 
@@ -29,15 +29,15 @@ public final class InFlightLoads {
         this.keyLocks = keyLocks;
     }
 
-    /** The load to join; null if the given one is now under way. */
+    /** Registers a load and returns null, or returns the existing load to join. */
     public @Nullable InFlightLoad register(InFlightLoad load) {
         return loads.putIfAbsent(load.id(), load);
     }
 
     /**
-     * Files a load that nobody joins here.
+     * Registers a load that callers cannot join.
      *
-     * @param generation that of the load if there are no others of its key, else it has theirs
+     * @param generation used unless the key has other detached loads, whose generation is shared
      */
     public void registerDetached(InFlightLoad load, String generation) {
         detached.compute(
@@ -63,12 +63,11 @@ public final class InFlightLoads {
         }
     }
 
-    /** Spoils the loads of a key; the caller holds its stripe. */
+    /** Marks the loads of a key stale. The caller holds the key lock. */
     void markStale(KeyRef id) {
         markStale(id.region(), id.key());
     }
 
-    /** As {@link #markStale(KeyRef)}. */
     void markStale(String region, String key) {
         if (anyInFlight()) {
             KeyRef id = new KeyRef(region, key);
@@ -83,7 +82,7 @@ public final class InFlightLoads {
         }
     }
 
-    /** Spoils all loads that fit, and says of which keys they were; the caller holds no stripe. */
+    /** Marks matching loads stale and returns their keys. The caller holds no key lock. */
     public List<KeyRef> markAllStale(Predicate<InFlightLoad> fits) {
         if (!anyInFlight()) {
             return List.of();
@@ -101,7 +100,7 @@ public final class InFlightLoads {
         ReentrantLock keyLock = keyLocks.of(load.id());
         keyLock.lock();
         try {
-            // With the others of the key, whatever their tags: it is the key that is invalid.
+            // The key itself is invalid, so its other loads are stale too, whatever their tags.
             load.markStale();
             markStale(load.id());
         } finally {
@@ -111,9 +110,9 @@ public final class InFlightLoads {
     }
 
     /**
-     * Notes that the calling thread is going to wait for a load.
+     * Records that the calling thread is about to wait for a load.
      *
-     * @return false if it would wait for itself, directly or through others; nothing is noted then
+     * @return false, recording nothing, if the wait would deadlock
      */
     public boolean beginWait(InFlightLoad load, Thread self) {
         waiting.put(self, load);
@@ -132,7 +131,6 @@ public final class InFlightLoads {
         waiting.remove(self);
     }
 
-    /** Whether there are any. */
     public boolean anyInFlight() {
         return !loads.isEmpty() || !detached.isEmpty();
     }

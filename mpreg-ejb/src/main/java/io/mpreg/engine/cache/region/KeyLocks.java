@@ -4,11 +4,9 @@ import io.mpreg.engine.cache.spi.KeyRef;
 import java.util.concurrent.locks.ReentrantLock;
 
 /*
- * Lock order: a thread holds one stripe at the most. Under a stripe it may call the store (whose
- * own locks come after) and the indexes; the listener of the store takes no stripe, runs no foreign
- * code and dispatches nothing.
+ * Lock order: a thread holds at most one key lock. Under it, the thread may use the indexes and the store, whose locks come second. The store's listener takes no key lock, runs no application code and dispatches no message.
  */
-/** The locks that make the writes of a key come one at a time, each for a share of all keys. */
+/** Striped locks that serialize the writes of each key. */
 final class KeyLocks {
 
     private static final int COUNT = 256;

@@ -28,17 +28,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one namespace, and the rules by which they are kept.
+ * A named set of entries with its store, indexes and limits.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Writes of one key come one at a time,
- * under its stripe; reads take no lock.
+ * <p><b>Threads.</b> Thread-safe. Writes take the key lock; reads do not.
  */
 public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
-    /** After how many reads of a thread the store catches up. */
+    /** Every 1024th hit of a thread runs the store's deferred maintenance. */
     private static final int MAINTENANCE_MASK = 1023;
 
-    /** Of reads that nothing ties to others one in 64 is remembered. */
+    /** The monitor records one in 64 reads without a correlation id. */
     private static final int SAMPLE_MASK = 63;
 
     private final String name;
@@ -110,41 +109,41 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return topics;
     }
 
-    /** Whether something is published when it happens here. */
+    /** Returns whether this region publishes an event type. */
     public boolean publishes(CacheEvent event) {
         return eventFilter.publishes(event);
     }
 
-    /** Whether reads are published. */
+    /** Returns whether reads are published. */
     public boolean publishesReads() {
         return publishesReads;
     }
 
     /**
-     * Whether somebody may want to know of a read that nothing ties to others.
+     * Returns whether a read without a correlation id is sampled or published.
      *
-     * @param number which read of its kind it is on its thread
+     * @param number the calling thread's count of hits or misses
      */
     public boolean reportsRead(long number) {
         return isSample(number) || publishesReads;
     }
 
-    /** Whether a read is one of the few that stand for others. */
+    /** Returns whether the read with this count is sampled for the monitor. */
     public boolean isSample(long number) {
         return (number & SAMPLE_MASK) == 1;
     }
 
-    /** Whether something left by itself that nobody has looked after yet. */
+    /** Returns whether evictions in any region await processing. */
     public boolean evictionsPending() {
         return shared.evictionsPending();
     }
 
-    /** Whether an event is worth publishing. */
+    /** Returns whether an event meets the conditions for publication. */
     public boolean fulfils(Map<String, @Nullable Object> body, @Nullable RegionEntry entry) {
         return eventFilter.fulfilledBy(body, entry);
     }
 
-    /** Whether an entry is to be loaded anew, although it still holds. */
+    /** Returns whether an entry is old enough for a background refresh. */
     public boolean needsRefresh(RegionEntry entry) {
         return refreshMillis > 0
                 && shared.clock().millis() - entry.createdMillis() >= refreshMillis;
@@ -159,26 +158,23 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return counters;
     }
 
-    /**
-     * The value of a key, which counts as a use of it and as a hit of its entry; null if the entry
-     * has to be looked at.
-     */
+    /** Reads a value by the fast path; see {@link EntryStore#readHot}. */
     public @Nullable Payload readHot(String key) {
         return publishesReads ? null : store.readHot(key);
     }
 
-    /** How often an entry was read. */
+    /** Returns the number of reads of an entry. */
     public long hits(RegionEntry entry) {
         return store.hits(entry);
     }
 
-    /** The entry of a key, which counts as a use of it. */
+    /** Returns the entry of a key and counts an access. */
     public @Nullable RegionEntry read(String key) {
         RegionEntry entry = store.read(key);
         return entry == null || entry.orphaned() ? null : entry;
     }
 
-    /** Counts a read that found something; returns about how many there were on the same thread. */
+    /** Counts a hit and returns the calling thread's approximate hit count. */
     public long countHit() {
         long hits = counters.uses.hit();
         if ((hits & MAINTENANCE_MASK) == 0) {
@@ -187,17 +183,16 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return hits;
     }
 
-    /** Counts a read that found nothing; returns about how many there were on the same thread. */
+    /** Counts a miss and returns the calling thread's approximate miss count. */
     public long countMiss() {
         return counters.uses.miss();
     }
 
-    /** Counts that a caller wrote. */
     public void countWrite() {
         counters.uses.write();
     }
 
-    /** The entry of a key, which does not count as a use of it. */
+    /** Returns the entry of a key without counting an access. */
     public @Nullable RegionEntry peek(String key) {
         RegionEntry entry = store.peek(key);
         return entry == null || entry.orphaned() ? null : entry;
@@ -216,34 +211,36 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return counters.stats(store.size(), capacity.bytes());
     }
 
-    /** Whether it has been removed; what is still written to it goes at once. */
+    /** Returns whether the region was removed. Later writes to it are discarded. */
     public boolean isRemoved() {
         return removed;
     }
 
-    /** Begins to remove it; who writes to it from now on sees that. */
+    /** Marks the region as removed, which all later writers see. */
     void remove() {
         removed = true;
         listener.detached();
     }
 
-    /** Does what was put off. */
+    /** Runs the store's deferred maintenance. */
     public void maintain() {
         store.maintain();
     }
 
-    /** Answers no read any more without somebody asking whether the node's cache is open. */
+    /**
+     * Releases the heap and disables the fast read path, which does not check for a closed cache.
+     */
     public void close() {
         capacity.heap().close();
         store.close();
     }
 
-    /** Does what is due. */
+    /** Applies all due evictions and expiries. */
     public void cleanUp() {
         store.cleanUp();
     }
 
-    /** How an entry is kept that is written now with such options. */
+    /** Returns the attributes of an entry written now with these options. */
     public EntryAttributes attributes(PutOptions options) {
         EntryAttributes lasting =
                 options == PutOptions.NONE
@@ -263,10 +260,10 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return life.isEmpty() ? lasting : lasting.expiringAfter(life.get(), shared.clock().nanos());
     }
 
-    /** The entry that a key has now, and whether it was written just now. */
+    /** The current entry of a key, and whether this call stored it. */
     public record Written(RegionEntry entry, boolean stored) {}
 
-    /** Writes an entry, unless there is one and it is to stay. */
+    /** Writes an entry, unless {@code ifAbsent} is set and the key has one. */
     public Written put(String key, Payload value, EntryAttributes attributes, boolean ifAbsent) {
         ReentrantLock keyLock = shared.keyLocks().of(name, key);
         keyLock.lock();
@@ -280,27 +277,24 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    /** What a change yielded, and the entry that it wrote, if any. */
+    /** The result of a change, and the entry it wrote, if any. */
     public record Changed<R>(R result, @Nullable RegionEntry written) {}
 
-    /** Writes the successor of an entry, which is kept as the entry was. */
+    /** Writes a key's next entry with the attributes of its current one. */
     public interface Writer {
 
         void write(Payload value);
 
-        /** Writes a structure that {@link Region#holds}. */
+        /** Writes a data structure, which must fit the region. */
         void write(MutableStructure value);
     }
 
-    /** Whether there is room for a value of that many bytes. */
+    /** Returns whether there is room for a value of that many bytes. */
     public boolean holds(long size) {
         return capacity.fits(size);
     }
 
-    /**
-     * Changes an entry while nobody else does. The change gets the entry, if there is one, and the
-     * means to write its successor.
-     */
+    /** Runs a change under the key lock, passing it the current entry (or null) and a writer. */
     public <R> Changed<R> change(String key, BiFunction<@Nullable RegionEntry, Writer, R> change) {
         ReentrantLock keyLock = shared.keyLocks().of(name, key);
         keyLock.lock();
@@ -331,9 +325,9 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     }
 
     /**
-     * Keeps what a load yielded, unless something came between.
+     * Stores a loaded value, unless the load is stale or the value is too large.
      *
-     * @return the entry; null if it was not kept
+     * @return the entry, or null if the value was not stored
      */
     public @Nullable RegionEntry keep(
             InFlightLoad load, Payload value, EntryAttributes attributes) {
@@ -341,7 +335,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         keyLock.lock();
         try {
             boolean wanted = !load.stale() && capacity.fits(value.size());
-            // Filed before it lands: whoever does not find the load any more finds its entry.
+            // Store before unregistering, so that an invalidation finds the load or its entry.
             RegionEntry entry = wanted ? place(load.id().key(), value, attributes) : null;
             if (entry == null) {
                 shared.loads().unregister(load);
@@ -355,7 +349,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    /** Takes out whatever a key has, and spoils its load; null if there is nothing. */
+    /** Drops a key and marks its loads stale; returns the dropped entry or null. */
     public @Nullable RegionEntry drop(KeyRef id) {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
@@ -414,14 +408,14 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    /** Takes out what a key has if it fits; null if there is nothing that does. */
+    /** Drops the entry of a key if it matches; returns the dropped entry or null. */
     public @Nullable RegionEntry dropIf(KeyRef id, Predicate<RegionEntry> fits) {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
         try {
             RegionEntry entry = takeOut(id, fits);
             if (entry != null) {
-                // Whoever loads the key anew began before, or has found this entry.
+                // A load of this key either started earlier or is refreshing the dropped entry.
                 shared.loads().markStale(id);
                 listener.dropped(id.key());
             }
@@ -431,7 +425,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    /** As {@link #dropIf}, on this node only. */
+    /** Drops the entry of a key if it matches, on this node only. */
     public @Nullable RegionEntry dropLocally(KeyRef id, Predicate<RegionEntry> fits) {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
@@ -446,22 +440,21 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    /** Takes out whatever a key has for its coordinator, which holds its stripe. */
+    /** Drops a key without notifying the cluster. The caller holds the key lock. */
     public @Nullable RegionEntry dropSilently(KeyRef id) {
         return takeOut(id, present -> true);
     }
 
-    /** Whether an entry is still here. */
+    /** Returns whether an entry is still stored. */
     public boolean holds(RegionEntry entry) {
         return store.peek(entry.key()) == entry;
     }
 
-    /** How many entries there are. */
     public long size() {
         return store.size();
     }
 
-    /** Takes an entry out for its coordinator, which holds its stripe. */
+    /** Removes an entry from the store and the indexes. The caller holds the key lock. */
     public boolean discard(RegionEntry entry) {
         if (!store.remove(entry)) {
             return false;
@@ -471,7 +464,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return true;
     }
 
-    /** Puts an entry in for its coordinator, which holds its stripe; null if it is too large. */
+    /** Stores a peer's value; returns null if it is too large. The caller holds the key lock. */
     public @Nullable RegionEntry accept(KeyRef id, Payload value, EntryAttributes attributes) {
         if (!capacity.fits(value.size())) {
             shared.loads().markStale(id);
@@ -529,7 +522,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     }
 
     private RegionEntry wrote(RegionEntry entry) {
-        // Afterwards: a load that begins from now on finds the entry.
+        // After storing, so that a load that starts from now on finds the entry.
         shared.loads().markStale(name, entry.key());
         listener.wrote(entry);
         return entry;
@@ -547,7 +540,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     }
 
     private RegionEntry place(RegionEntry entry) {
-        // Before it can be found, so that whoever looks for it by tag or input sees it.
+        // Index before storing, so that an invalidation finds every readable entry.
         index(entry);
         store.put(entry);
         if (removed) {
@@ -562,12 +555,11 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         capacity.grew(counted, taken);
     }
 
-    /** The bytes of heap that it takes. */
     public RegionHeap heap() {
         return capacity.heap();
     }
 
-    /** Gives heap back, as {@link RegionCapacity#reclaim} says. */
+    /** Frees heap; see {@link RegionCapacity#reclaim}. */
     long reclaim(long wanted, boolean atLeast) {
         return capacity.reclaim(store, wanted, atLeast);
     }

@@ -9,14 +9,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The bytes that the entries of a region take: within the limit of the region, and of the memory of
- * the node.
+ * Keeps a region within its own byte limit and the node's memory budget.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class RegionCapacity {
 
-    /** How many entries at a time give memory back. */
+    /** The number of eviction candidates fetched at a time. */
     private static final int RECLAIM_BATCH = 64;
 
     private final long maxBytes;
@@ -31,12 +30,11 @@ final class RegionCapacity {
         this.heap = new RegionHeap(shared.memory());
     }
 
-    /** The bytes that count against the limit of the region. */
+    /** Returns the bytes that count against the limit of the region. */
     long bytes() {
         return bytes.get();
     }
 
-    /** The bytes of heap. */
     RegionHeap heap() {
         return heap;
     }
@@ -46,9 +44,9 @@ final class RegionCapacity {
     }
 
     /**
-     * Lets a value pass that fits.
+     * Checks the size of a value.
      *
-     * @throws MpregLimitException if it does not
+     * @throws MpregLimitException if it is too large
      */
     void admit(String region, String key, long size) {
         if (size > maxBytes) {
@@ -77,7 +75,9 @@ final class RegionCapacity {
         heap.add(-entry.heap());
     }
 
-    /** Makes room until the bytes fit. Who comes second leaves it to the first, who looks again. */
+    /**
+     * Evicts down to the byte limit. One thread evicts for all, and checks again after unlocking.
+     */
     void evictToLimit(EntryStore store) {
         boolean more = true;
         while (more && bytes.get() > maxBytes && evictionLock.tryLock()) {
@@ -100,11 +100,11 @@ final class RegionCapacity {
     }
 
     /**
-     * Takes out the entries that would have to go next, to give back heap.
+     * Evicts entries in policy order to free heap.
      *
-     * @param wanted how many bytes
-     * @param atLeast whether it may be more rather than less
-     * @return how many it was
+     * @param wanted the number of bytes to free
+     * @param atLeast whether to overshoot rather than fall short
+     * @return the number of bytes freed
      */
     long reclaim(EntryStore store, long wanted, boolean atLeast) {
         long left = wanted;

@@ -4,7 +4,7 @@ import io.mpreg.api.cache.CacheStats;
 import io.mpreg.engine.cache.store.RemovalReason;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The counts of a region. */
+/** The statistics counters of a region. */
 public final class RegionCounters {
 
     final AccessCounters uses = new AccessCounters();
@@ -12,16 +12,16 @@ public final class RegionCounters {
     private final LongAdder loadNanos = new LongAdder();
     private final LongAdder evictions = new LongAdder();
 
-    /** How many of the evictions were for want of memory. */
+    /** Evictions caused by the node's memory budget. */
     private final LongAdder reclaimed = new LongAdder();
 
     private final LongAdder expirations = new LongAdder();
     private final LongAdder invalidations = new LongAdder();
 
-    /** How often something that another node told was missing. */
+    /** Gaps detected in the message sequences of peers. */
     private final LongAdder gaps = new LongAdder();
 
-    /** How often writers did not know of each other. */
+    /** Concurrent writes of a key on different nodes. */
     private final LongAdder conflicts = new LongAdder();
 
     private final LongAdder refreshes = new LongAdder();

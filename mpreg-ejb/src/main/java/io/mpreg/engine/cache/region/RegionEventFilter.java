@@ -27,7 +27,6 @@ final class RegionEventFilter {
         this.conditions = rule.conditions();
     }
 
-    /** The rule of a region. */
     static RegionEventFilter of(CacheSettings settings, String region) {
 
         for (EventRule rule : settings.rules()) {
@@ -43,7 +42,7 @@ final class RegionEventFilter {
         return events.contains(event);
     }
 
-    /** Whether the fields of an event are as they must be. */
+    /** Returns whether the fields of an event meet all conditions. */
     boolean fulfilledBy(Map<String, @Nullable Object> body, @Nullable RegionEntry entry) {
         if (conditions.isEmpty()) {
             return true;
@@ -91,7 +90,7 @@ final class RegionEventFilter {
                 && Integer.signum(a.compareTo(b)) == wanted;
     }
 
-    /** Numbers as they stand in a tree. */
+    /** Converts a number to the type that a JSON tree uses. */
     private static @Nullable Object whole(@Nullable Object operand) {
         if (operand instanceof Double || operand instanceof Float) {
             return new BigDecimal(operand.toString());

@@ -4,10 +4,9 @@ import io.mpreg.engine.memory.MemoryAccount;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes of heap that a region takes. They are booked on the account of the cache in lots, since
- * all regions share that.
+ * The heap usage of a region. It is booked in chunks, because all regions share one account.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class RegionHeap {
 
@@ -22,15 +21,15 @@ public final class RegionHeap {
         this.account = account;
     }
 
-    /** The bytes that the region takes. */
+    /** Returns the bytes in use. */
     long held() {
         return held.get();
     }
 
     /**
-     * Notes that the region takes more, or less.
+     * Adds to the usage; a negative amount subtracts.
      *
-     * @return how many more bytes had to be booked for that
+     * @return the bytes newly booked on the account
      */
     public long add(long bytes) {
         long now = held.addAndGet(bytes);
@@ -38,7 +37,7 @@ public final class RegionHeap {
         return now > had || now < had - 2 * CHUNK_BYTES ? book() : 0;
     }
 
-    /** Books no more than it takes. */
+    /** Releases unused chunks. */
     void trim() {
         book();
     }
@@ -50,7 +49,7 @@ public final class RegionHeap {
                         ? 0
                         : (Math.max(0, held.get()) + CHUNK_BYTES - 1) / CHUNK_BYTES * CHUNK_BYTES;
         if (!booked.compareAndSet(had, wanted)) {
-            // Somebody else books, with what this thread has noted or with the next bytes.
+            // Another thread is booking. It or the next call covers these bytes.
             return 0;
         }
         if (wanted > had) {
@@ -61,7 +60,7 @@ public final class RegionHeap {
         return Math.max(0, wanted - had);
     }
 
-    /** Gives back what is booked, and books nothing any more. */
+    /** Releases all booked bytes and stops booking. */
     void close() {
         closed = true;
         account.release(booked.getAndSet(0));

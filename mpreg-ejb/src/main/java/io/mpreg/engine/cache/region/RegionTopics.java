@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.Map;
 
-/** The topics on which a region tells what happens in it. */
+/** The topics that a region publishes on. */
 public final class RegionTopics {
 
     private static final int MAX_SEGMENT_BYTES = 600;
@@ -39,17 +39,17 @@ public final class RegionTopics {
         return events.get(event);
     }
 
-    /** Where writes go that other nodes must learn of. */
+    /** Returns the coordination topic for writes. */
     public CacheTopic writes() {
         return writes;
     }
 
-    /** Where nodes tell each other of an operation on the region. */
+    /** Returns the coordination topic of an operation. */
     public TopicName coordination(String operation) {
         return Taxonomy.CACHE_COORDINATION.topic(operation, name);
     }
 
-    /** The same of a region that this node need not have. */
+    /** Returns a coordination topic for a region that need not exist on this node. */
     public static TopicName coordination(String operation, String region) {
         return Taxonomy.CACHE_COORDINATION.topic(operation, region);
     }
@@ -62,7 +62,7 @@ public final class RegionTopics {
         return invalidation(segment, key);
     }
 
-    /** The topic of an invalidation in a region that this node does not have. */
+    /** Returns the topic of an invalidation in a region that this node does not have. */
     public static TopicName invalidation(KeyRef id) {
         return invalidation(segment(id.region()), id.key());
     }
@@ -71,10 +71,7 @@ public final class RegionTopics {
         return TopicName.of("mpreg.cache.invalidation." + region + '.' + segment(key));
     }
 
-    /**
-     * A text as one segment of a topic: what the grammar does not allow is percent-escaped. A text
-     * that is too long for a topic when escaped is stood for by its digest.
-     */
+    /** Percent-escapes a text into one topic segment, or uses its digest if that is too long. */
     public static String segment(String text) {
         String escaped = Escape.segment(text);
         return escaped.getBytes(StandardCharsets.UTF_8).length <= MAX_SEGMENT_BYTES

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The regions of a node, by name.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class Regions {
 
@@ -45,13 +45,13 @@ public final class Regions {
         return regions.get(name);
     }
 
-    /** The region of that name, with default settings if it is new. */
+    /** Returns a region, creating it with default settings if necessary. */
     public Region obtain(String name) {
         Region present = regions.get(name);
         return present != null ? present : obtain(name, RegionSpec.defaults());
     }
 
-    /** Makes a region; false if it is there already. */
+    /** Creates a region; returns false if it already exists. */
     public synchronized boolean create(String name, RegionSpec spec) {
         if (regions.containsKey(name)) {
             return false;
@@ -84,7 +84,7 @@ public final class Regions {
         return region;
     }
 
-    /** Takes a region out; null if there is none. */
+    /** Removes a region and returns it, or null if it does not exist. */
     public synchronized @Nullable Region remove(String name) {
         long now = shared.clock().nanos();
         removed.values().removeIf(since -> now - since > REMOVAL_GRACE_NANOS);
@@ -98,8 +98,8 @@ public final class Regions {
     }
 
     /**
-     * Whether a region was removed so lately that other nodes may not know of it, and what they
-     * tell must not bring it back.
+     * Returns whether a region was removed so recently that peers may not know yet. Their messages
+     * must not recreate it.
      */
     public synchronized boolean wasRemoved(String name) {
         Long since = removed.get(name);
@@ -107,8 +107,8 @@ public final class Regions {
     }
 
     /**
-     * Takes out entries until they have given back that much heap: of each region according to what
-     * it takes, and what is too little for an entry of a small one of the larger ones.
+     * Evicts entries to free heap, from each region in proportion to its usage. A share too small
+     * for a whole entry passes on to the larger regions.
      */
     public void reclaim(long bytes) {
         if (bytes <= 0) {
@@ -133,7 +133,7 @@ public final class Regions {
         return regions.values();
     }
 
-    /** How often something was read, whether or not it was there, or written by a caller. */
+    /** Returns the total of hits, misses and writes. */
     public synchronized long uses() {
         long sum = formerUses;
         for (Region region : regions.values()) {

@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the regions of a node share: the locks of the keys, the loads under way, who depends on
- * whom, and what left without being asked to.
+ * The state that a node's regions share: key locks, loads in flight, the dependency index, the
+ * memory account and pending evictions.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class SharedRegionState {
 
-    /** An entry that had to make room or whose time was over. */
+    /** An evicted or expired entry. */
     public record Eviction(RegionEntry entry, RemovalReason reason) {}
 
     private final Clock clock;
@@ -35,9 +35,6 @@ public final class SharedRegionState {
     private volatile boolean evictionsPending;
     private final Queue<Eviction> evictions = new ConcurrentLinkedQueue<>();
 
-    /**
-     * @param memory what the regions take of the heap, as a part of the budget
-     */
     public SharedRegionState(Clock clock, MemoryBudget budget, MemoryAccount memory) {
         this.budget = budget;
         this.memory = memory;
@@ -48,20 +45,20 @@ public final class SharedRegionState {
         return clock;
     }
 
-    /** What the regions take of the heap. */
+    /** Returns the cache's account in the memory budget. */
     MemoryAccount memory() {
         return memory;
     }
 
-    /** Whether a value fits into the memory of the node without driving out most others. */
+    /** Returns whether a value fits the node's memory without evicting most other entries. */
     boolean fits(long bytes) {
         return bytes <= budget.limit() / 2;
     }
 
     /**
-     * Lets a value pass that fits.
+     * Checks the size of a value against the memory budget.
      *
-     * @throws io.mpreg.api.MpregLimitException if it does not
+     * @throws io.mpreg.api.MpregLimitException if it is too large
      */
     void admit(long bytes) {
         if (!fits(bytes)) {
@@ -69,9 +66,7 @@ public final class SharedRegionState {
         }
     }
 
-    /**
-     * A region has booked more bytes; if the node is short of memory, as many are to be given back.
-     */
+    /** Records newly booked bytes. If memory is short, the same amount must be reclaimed. */
     void booked(long bytes) {
         if (bytes > 0 && budget.isShort()) {
             owed.addAndGet(bytes);
@@ -79,7 +74,7 @@ public final class SharedRegionState {
         }
     }
 
-    /** The bytes that are to be given back; whoever asks does so. */
+    /** Returns and resets the number of bytes that the caller must reclaim. */
     public long takeOwed() {
         return owed.getAndSet(0);
     }
@@ -92,15 +87,15 @@ public final class SharedRegionState {
         return loads;
     }
 
-    /** The entries by the keys that they depend on. */
+    /** Returns the index from input keys to their dependents. */
     public EntryIndex<KeyRef> dependents() {
         return dependents;
     }
 
     /**
-     * Notes that an entry left by itself, and makes everything that depends on it unreadable at
-     * once. Who caused it takes the rest out afterwards, when it holds no locks: {@link
-     * #nextEviction} and {@link #nextOrphan}.
+     * Records an eviction or expiry and makes all dependents unreadable (orphaned) at once. The
+     * operation that caused it drains {@link #nextEviction} and {@link #nextOrphan} after releasing
+     * its locks.
      */
     void recordEviction(RegionEntry entry, RemovalReason reason) {
         evictions.add(new Eviction(entry, reason));
@@ -122,12 +117,12 @@ public final class SharedRegionState {
         }
     }
 
-    /** Whether something left by itself and nobody has looked after it yet. */
+    /** Returns whether evictions await processing. */
     public boolean evictionsPending() {
         return evictionsPending;
     }
 
-    /** Begins to look after it; whatever leaves from now on counts as unsettled again. */
+    /** Clears the flag before processing, so that a later eviction sets it again. */
     public void clearEvictionsPending() {
         evictionsPending = false;
     }

@@ -2,26 +2,26 @@ package io.mpreg.engine.cache.spi;
 
 import java.util.Locale;
 
-/** What can happen to an entry; published on {@code mpreg.cache.events.{region}.{event}}. */
+/** The event types published on {@code mpreg.cache.events.{region}.{event}}. */
 public enum CacheEvent {
-    /** It was written. */
+    /** An entry was written. */
     PUT,
-    /** It was removed by its key. */
+    /** An entry was removed by its key. */
     REMOVE,
-    /** It was dropped by an invalidation. */
+    /** An entry was invalidated. */
     INVALIDATE,
-    /** It had to make room. */
+    /** An entry was evicted to make room. */
     EVICT,
-    /** Its time was over. */
+    /** An entry expired. */
     EXPIRE,
-    /** It was read. */
+    /** A read found an entry. */
     HIT,
-    /** It was looked for and was not there. */
+    /** A read found no entry. */
     MISS,
-    /** Nodes wrote it without knowing of each other. */
+    /** Several nodes wrote a key concurrently. */
     CONFLICT;
 
-    /** The word in the topic. */
+    /** Returns the event's topic segment. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

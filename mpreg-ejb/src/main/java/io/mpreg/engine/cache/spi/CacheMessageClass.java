@@ -3,17 +3,17 @@ package io.mpreg.engine.cache.spi;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Priority;
 
-/** The five kinds of messages by which caches coordinate, the most urgent first. */
+/** The classes of cache messages, most urgent first. */
 public enum CacheMessageClass {
-    /** Something is not valid any more. */
+    /** Invalidations. */
     INVALIDATION(Priority.CRITICAL, Guarantee.BROADCAST),
-    /** Writes, and the transfer of what is there: replication, repair, warming, checks. */
+    /** Writes and state transfer: replication, repair, warm-up and checks. */
     COORDINATION(Priority.HIGH, Guarantee.BROADCAST),
-    /** How far everybody is. */
+    /** Progress digests. */
     GOSSIP(Priority.NORMAL, Guarantee.FIRE_AND_FORGET),
-    /** What goes to other clusters. */
+    /** Messages to other clusters. */
     FEDERATION(Priority.LOW, Guarantee.FIRE_AND_FORGET),
-    /** Events and figures for those who look on. */
+    /** Events and metrics. */
     MONITORING(Priority.BULK, Guarantee.FIRE_AND_FORGET);
 
     private final Priority priority;
@@ -24,7 +24,6 @@ public enum CacheMessageClass {
         this.guarantee = guarantee;
     }
 
-    /** How urgent it is on the wire. */
     public Priority priority() {
         return priority;
     }

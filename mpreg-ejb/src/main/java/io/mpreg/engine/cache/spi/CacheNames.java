@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What names, keys and tags may look like. */
+/** Validation of region names, keys, tags and put options. */
 public final class CacheNames {
 
     static final int MAX_KEY = 512;
@@ -73,9 +73,9 @@ public final class CacheNames {
     }
 
     /**
-     * What a text that names an input can mean: a key of the same region, and, where it has a
-     * colon, also a key of the region before the colon. Both count, because to drop too much is
-     * safe and to drop too little is not.
+     * Returns the keys that a dependency can mean: a key of the same region and, if it has a colon,
+     * {@code region:key}. Both count, because dropping too much is safe and dropping too little is
+     * not.
      */
     public static List<KeyRef> inputs(String region, String text) {
         List<KeyRef> refs = new ArrayList<>(2);

@@ -5,35 +5,35 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The other nodes, as the cache sees them: they can be told something, and tell something.
+ * The transport between the caches of a cluster.
  *
- * <p>What is sent may be lost, come twice or late; the cache finds out and repairs. Whoever carries
- * the messages sends those of higher {@link UnifiedMessage#priority() priority} first, but keeps
- * the order of messages of the same topic.
+ * <p>Messages may be lost, duplicated or delayed; the cache detects and repairs that. The transport
+ * sends messages of higher {@link UnifiedMessage#priority() priority} first, but keeps the order
+ * within a topic.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public interface CachePeers {
 
-    /** This node's id, another one with every start of the node. */
+    /** Returns this node's id, which changes with every start. */
     String self();
 
-    /** The ids of the other nodes that can be reached at present. */
+    /** Returns the ids of the reachable peers. */
     Set<String> others();
 
     /**
-     * Hands a message over for one of the others; it is lost if that one is gone.
+     * Sends a message to a peer. The message is lost if the peer has left.
      *
-     * <p>Called while locks are held: it must not block, and not deliver on the calling thread.
+     * <p>The caller holds locks, so this method must not block or deliver on the calling thread.
      */
     void send(String peer, UnifiedMessage message);
 
-    /** Hands a message over for all others, as {@link #send}. */
+    /** Sends a message to all peers, under the rules of {@link #send}. */
     void broadcast(UnifiedMessage message);
 
     /**
-     * Says who takes what comes from others: the id of the sender and the message. Messages of one
-     * sender come one at a time.
+     * Sets the receiver, which gets the sender's id and the message. The messages of one sender
+     * arrive one at a time.
      */
     void deliverTo(BiConsumer<String, UnifiedMessage> receiver);
 }

@@ -11,16 +11,15 @@ import java.util.Set;
 /**
  * The limits and defaults of a node's cache.
  *
- * @param maxRegions how many regions there are at the most
- * @param maxEntries how many entries a region holds that does not say so itself
- * @param maxBytes how many bytes of values a region holds that does not say so itself
- * @param timeToLive how long an entry lives in a region that does not say so itself
- * @param loadTimeout how long a caller waits for another one's load of the same key
- * @param events which happenings are published on {@code mpreg.cache.events}
- * @param rules narrow down, for some regions, which happenings are published; the first rule whose
- *     pattern fits counts
- * @param triggers which messages invalidate what
- * @param coordination how this node keeps in step with others
+ * @param maxRegions the limit of regions
+ * @param maxEntries the default capacity of a region in entries
+ * @param maxBytes the default capacity of a region in bytes of values
+ * @param timeToLive the default time to live
+ * @param loadTimeout the longest wait for another caller's load of the same key
+ * @param events the events published on {@code mpreg.cache.events}
+ * @param rules event filters for particular regions; the first match applies
+ * @param triggers the invalidations that messages trigger
+ * @param coordination the settings for peers and periodic work
  */
 public record CacheSettings(
         int maxRegions,
@@ -33,7 +32,7 @@ public record CacheSettings(
         List<InvalidationTrigger> triggers,
         CoordinationSettings coordination) {
 
-    /** Settings without rules for events and with default coordination. */
+    /** Creates settings without event rules or triggers, and with default coordination. */
     public CacheSettings(
             int maxRegions,
             long maxEntries,
@@ -65,7 +64,7 @@ public record CacheSettings(
         Objects.requireNonNull(coordination, "coordination");
     }
 
-    /** 1000 regions of 10 000 entries and 64 MiB each; reads are not published. */
+    /** Returns the defaults, which publish all events except reads. */
     public static CacheSettings defaults() {
         return new CacheSettings(
                 1000,
@@ -76,27 +75,22 @@ public record CacheSettings(
                 EnumSet.complementOf(EnumSet.of(CacheEvent.HIT, CacheEvent.MISS)));
     }
 
-    /** The same with another number of regions. */
     public CacheSettings maxRegions(int regions) {
         return with(regions, events, rules, triggers, coordination);
     }
 
-    /** The same with other happenings that are published. */
     public CacheSettings events(Set<CacheEvent> published) {
         return with(maxRegions, published, rules, triggers, coordination);
     }
 
-    /** The same with rules for what is published. */
     public CacheSettings rules(EventRule... narrower) {
         return with(maxRegions, events, List.of(narrower), triggers, coordination);
     }
 
-    /** The same with another way of keeping in step with others. */
     public CacheSettings coordination(CoordinationSettings settings) {
         return with(maxRegions, events, rules, triggers, settings);
     }
 
-    /** The same with messages that invalidate something. */
     public CacheSettings triggers(InvalidationTrigger... rules) {
         return with(maxRegions, events, this.rules, List.of(rules), coordination);
     }
@@ -131,7 +125,7 @@ public record CacheSettings(
         return limit(spec.timeToLive().or(() -> timeToLive));
     }
 
-    /** A duration that limits something; 0 stands for no limit. */
+    /** Maps a duration of 0, which means no limit, to empty. */
     public static Optional<Duration> limit(Optional<Duration> duration) {
         return duration.filter(some -> !some.isZero());
     }

@@ -2,19 +2,19 @@ package io.mpreg.engine.cache.spi;
 
 import io.mpreg.api.cache.RegionSpec;
 
-/** Which of several writes counts whose writers did not know of each other. */
+/** The rule that picks the winner among concurrent writes. */
 public enum ConflictResolver {
-    /** The last one by the clocks of the writers. */
+    /** The latest write wins, by the writers' clocks. */
     LAST_WRITER_WINS,
-    /** The one of the highest quality, and among equals the last. */
+    /** The highest quality wins, and among equals the latest write. */
     HIGHEST_QUALITY,
-    /** The last one until somebody writes what is right; an event tells of all. */
+    /** The latest write wins until the application writes again; an event lists all values. */
     MANUAL;
 
     /**
-     * The resolver of a region.
+     * Returns the resolver for a region's setting.
      *
-     * @param otherwise what the node uses for regions that only order by vector clocks
+     * @param otherwise the node's resolver for VECTOR_CLOCK regions
      */
     public static ConflictResolver of(RegionSpec.Conflict conflict, ConflictResolver otherwise) {
         return switch (conflict) {

@@ -4,15 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How a node keeps its regions in step with other nodes.
+ * Settings for coordination with peers and for periodic work.
  *
- * @param resolver which of several concurrent writes counts in regions that only order by vector
- *     clocks
- * @param maxTombstones how many keys without an entry a replicated region remembers
- * @param tombstoneTime how long it remembers them
- * @param gossipInterval how often nodes compare how far they are
- * @param analyticsInterval how often figures are published, if somebody listens
- * @param checkTimeout how long a check waits for other nodes
+ * @param resolver the conflict rule for VECTOR_CLOCK regions
+ * @param maxTombstones the limit of tombstones in a replicated region
+ * @param tombstoneTime the lifetime of a tombstone
+ * @param gossipInterval the interval between digests, and between maintenance ticks
+ * @param analyticsInterval the interval between metric publications
+ * @param checkTimeout the longest wait for a peer's reply
  */
 public record CoordinationSettings(
         ConflictResolver resolver,
@@ -34,7 +33,6 @@ public record CoordinationSettings(
         positive("checkTimeout", checkTimeout);
     }
 
-    /** The last writer wins; 10 000 tombstones for 10 minutes; gossip every second. */
     public static CoordinationSettings defaults() {
         return new CoordinationSettings(
                 ConflictResolver.LAST_WRITER_WINS,

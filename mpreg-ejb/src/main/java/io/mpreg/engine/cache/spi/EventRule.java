@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which happenings in some regions are published.
+ * A filter for the events of some regions.
  *
- * @param regions a topic pattern over the names of regions
- * @param events what is published
- * @param conditions what an event's fields must fulfil, all of them; {@code key}, {@code version},
- *     {@code bytes}, {@code hits}, or a path into the value such as {@code value.status}
+ * @param regions a topic pattern over region names
+ * @param events the event types to publish
+ * @param conditions conditions that must all hold, on {@code key}, {@code version}, {@code bytes},
+ *     {@code hits}, or a path into the value such as {@code value.status}
  */
 public record EventRule(TopicPattern regions, Set<CacheEvent> events, List<Condition> conditions) {
 

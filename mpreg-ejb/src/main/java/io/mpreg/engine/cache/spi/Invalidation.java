@@ -4,22 +4,21 @@ import io.mpreg.api.MpregRequestException;
 import java.util.Objects;
 
 /**
- * What is to be dropped from a region.
+ * A selection of entries to drop from a region.
  *
- * @param by how it is named
  * @param value the key, pattern, tag or input
  */
 public record Invalidation(By by, String value) {
 
-    /** How what is to be dropped is named. */
+    /** The kind of selector. */
     public enum By {
-        /** The entry of a key, and what depends on it. */
+        /** The entry of a key, and its dependents. */
         KEY,
-        /** The entries whose keys match a pattern, and what depends on them. */
+        /** The entries whose keys match a pattern, and their dependents. */
         PATTERN,
-        /** The entries with a tag, and what depends on them. */
+        /** The entries with a tag, and their dependents. */
         TAG,
-        /** What depends on a key, but not the entry of the key. */
+        /** The dependents of a key, but not the key's own entry. */
         DEPENDENCY
     }
 
@@ -44,7 +43,7 @@ public record Invalidation(By by, String value) {
         return new Invalidation(By.DEPENDENCY, key);
     }
 
-    /** Whether it can be carried out. */
+    /** Returns whether the value is valid for its selector. */
     public boolean valid() {
         try {
             check();
@@ -55,9 +54,9 @@ public record Invalidation(By by, String value) {
     }
 
     /**
-     * Checks that it can be carried out.
+     * Validates the value.
      *
-     * @throws MpregRequestException if not
+     * @throws MpregRequestException if it is not valid
      */
     void check() {
         switch (by) {

@@ -6,16 +6,17 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Messages that invalidate something.
+ * An invalidation that messages trigger.
  *
- * @param on the topics of the messages, of whichever system they are
- * @param region where something is dropped; it need not be there yet
- * @param invalidation is dropped
+ * @param on the topics of the messages, from any system
+ * @param region the target region, which need not exist yet
  */
 public record InvalidationTrigger(TopicPattern on, String region, Invalidation invalidation) {
 
     /**
-     * @throws io.mpreg.api.MpregRequestException if the region or what is dropped is not valid
+     * Validates the trigger.
+     *
+     * @throws io.mpreg.api.MpregRequestException if the region or the invalidation is not valid
      */
     public InvalidationTrigger {
         Objects.requireNonNull(on, "on");
@@ -23,9 +24,9 @@ public record InvalidationTrigger(TopicPattern on, String region, Invalidation i
         invalidation.check();
     }
 
-    /** Whether the end of a command can be such a message. */
+    /** Returns whether the completion or failure of a command can match the pattern. */
     public boolean isOfCommands() {
-        // A command's id is one segment: any, or one that the pattern names.
+        // A command id is one segment. Try an arbitrary id and each literal of the pattern.
         return Stream.concat(Stream.of("any"), Stream.of(on.value().split("\\.")))
                 .filter(id -> !id.equals("*") && !id.equals("#"))
                 .anyMatch(id -> matches("completed", id) || matches("failed", id));

@@ -4,9 +4,8 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.topic.SegmentMatcher;
 
 /**
- * A pattern over keys, whose segments are parted by dots: {@code *} stands for one segment, {@code
- * #} for any number of them, as in patterns of topics. A key is no topic, though: its segments hold
- * any characters, and may be empty.
+ * A pattern over dot-separated keys: {@code *} matches one segment and {@code #} any number. Unlike
+ * topic segments, key segments may be empty and may hold any character.
  */
 public final class KeyPattern {
 
@@ -19,7 +18,9 @@ public final class KeyPattern {
     }
 
     /**
-     * @throws MpregRequestException if it is no valid pattern
+     * Parses a pattern.
+     *
+     * @throws MpregRequestException if it is not valid
      */
     public static KeyPattern of(String text) {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {

@@ -17,21 +17,19 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that keeps the entries of most use by frequency and recency (W-TinyLFU). What has to make
- * room does so on the node's workers soon after, one task at a time, and at once when the store is
- * settled.
+ * A store that evicts by frequency and recency (W-TinyLFU). Eviction runs on the callers' threads
+ * shortly after a write, or at once in {@link #cleanUp}.
  *
- * <p>Caffeine looks after the number of entries and after those that nobody uses. Deadlines are
- * looked after here, so that reading an entry without one asks no clock. What is used most is found
- * without Caffeine, which learns of every sixteenth use of it; not in a store whose entries end
- * when nobody uses them.
+ * <p>Caffeine enforces the entry limit and the idle timeout. This class handles deadlines, so that
+ * reading an entry without one needs no clock. Hot entries are found without Caffeine, which sees
+ * every sixteenth access to them; a store with an idle timeout has no such shortcut.
  */
 final class CaffeineStore implements EntryStore {
 
-    /** How many entries may be added before it makes room. */
+    /** The number of additions after which deferred evictions run. */
     private static final int MAX_DEFERRED_ADDITIONS = 32;
 
-    /** How many seats are looked through for one that has an entry. */
+    /** The number of extra slots searched for an eviction candidate. */
     private static final int MAX_VACATED_SLOTS = 64;
 
     private final Cache<String, EntrySlot> cache;
@@ -77,7 +75,7 @@ final class CaffeineStore implements EntryStore {
         return slot == null ? null : unlessExpired(slot.entry());
     }
 
-    /** The seat of a key, which counts as a use of it. */
+    /** Returns the slot of a key and counts an access. */
     private @Nullable EntrySlot access(String key) {
         EntrySlot known = hotSlots.find(key);
         if (known != null && known.isQuiet()) {
@@ -100,7 +98,7 @@ final class CaffeineStore implements EntryStore {
         return slot == null ? null : unlessExpired(slot.entry());
     }
 
-    /** The seat of a key, without using it. */
+    /** Returns the slot of a key without counting an access. */
     private @Nullable EntrySlot slot(String key) {
         EntrySlot slot = hotSlots.find(key);
         return slot != null && slot.entry() != null
@@ -164,7 +162,7 @@ final class CaffeineStore implements EntryStore {
         }
         long now = clock.nanos();
         while (first != null && isExpired(first, now)) {
-            // Gone already if it was replaced at the same moment.
+            // A concurrent write may have replaced the entry already.
             deadlines.remove(first);
             expire(first);
             first = deadlines.first();
@@ -195,7 +193,7 @@ final class CaffeineStore implements EntryStore {
         }
         slots.put(entry.key(), new EntrySlot(entry, bytes, heap));
         if (++added > MAX_DEFERRED_ADDITIONS) {
-            // Perhaps some more, if others add at the same moment.
+            // The count is not atomic, so concurrent writers may add a few more.
             added = 0;
             maintain.catchUp();
         }
@@ -235,7 +233,7 @@ final class CaffeineStore implements EntryStore {
     @Override
     public Collection<RegionEntry> evictionCandidates(int count) {
         List<RegionEntry> next = entries(eviction.coldest(count));
-        // Those may be about to go already.
+        // The coldest slots may already be vacated.
         return next.isEmpty() ? entries(eviction.coldest(count + MAX_VACATED_SLOTS)) : next;
     }
 

@@ -5,16 +5,15 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * How an entry is kept.
+ * The attributes of an entry besides its key and value.
  *
- * @param tags the words by which it can be invalidated
- * @param inputs the keys with which it goes
- * @param cost what computing it cost
- * @param weight what it counts against the limit in bytes; {@link #BY_SIZE} for the bytes of the
- *     value
- * @param quality how good it is
- * @param expires whether its life ends at the deadline
- * @param deadline when its life ends, in the clock's nanoseconds
+ * @param tags the tags that can invalidate it
+ * @param inputs the keys it depends on
+ * @param cost the time it took to compute
+ * @param weight its charge against the byte limit, or {@link #BY_SIZE}
+ * @param quality its rank in a conflict
+ * @param expires whether the deadline applies
+ * @param deadline the expiry time on the monotonic clock, in nanoseconds
  */
 public record EntryAttributes(
         Set<String> tags,
@@ -25,24 +24,24 @@ public record EntryAttributes(
         boolean expires,
         long deadline) {
 
-    /** The weight of an entry that weighs as much as its value. */
+    /** The weight that stands for the size of the value. */
     public static final int BY_SIZE = -1;
 
-    /** Nothing special. */
+    /** The default attributes: no tags, inputs or deadline. */
     public static final EntryAttributes PLAIN =
             new EntryAttributes(Set.of(), Set.of(), Duration.ZERO, BY_SIZE, 0, false, 0);
 
-    /** How long it lives from that moment on, at least 0; {@link Long#MAX_VALUE} for ever. */
+    /** Returns the remaining nanoseconds, at least 0; {@link Long#MAX_VALUE} without a deadline. */
     public long lifeAt(long now) {
         return expires ? Math.max(0, deadline - now) : Long.MAX_VALUE;
     }
 
-    /** The same with an end of its life. */
+    /** Returns a copy with a deadline. */
     public EntryAttributes expiringAfter(Duration life, long now) {
         return new EntryAttributes(tags, inputs, cost, weight, quality, true, now + nanos(life));
     }
 
-    /** The nanoseconds of a duration; of a very long one a hundred years. */
+    /** Converts a duration to nanoseconds, capped at a hundred years. */
     public static long nanos(Duration duration) {
         Duration most = Duration.ofDays(36_500);
         return (duration.compareTo(most) > 0 ? most : duration).toNanos();

@@ -2,10 +2,10 @@ package io.mpreg.engine.cache.store;
 
 import java.time.Duration;
 
-/** How long entries live: until their own deadline, and no longer than they may be idle. */
+/** The expiry rule: an entry expires at its deadline or after the idle timeout. */
 final class EntryLifetime {
 
-    /** What counts as no limit: a life as long as this or longer. */
+    /** Lifetimes of this length or more count as unlimited. */
     static final Duration ENDLESS = Duration.ofDays(36_500).minusSeconds(1);
 
     private final long idle;
@@ -14,17 +14,17 @@ final class EntryLifetime {
         this.idle = idleNanos;
     }
 
-    /** How long an entry lives that is used now. */
+    /** Returns the remaining nanoseconds of an entry that is accessed now. */
     long after(RegionEntry entry, long now) {
         return Math.min(idle, entry.attributes().lifeAt(now));
     }
 
-    /** Whether entries end that are not used. */
+    /** Returns whether there is an idle timeout. */
     boolean idles() {
         return idle != Long.MAX_VALUE;
     }
 
-    /** How long an entry lives that nobody uses, in nanoseconds. */
+    /** Returns the idle timeout in nanoseconds. */
     long idle() {
         return idle;
     }

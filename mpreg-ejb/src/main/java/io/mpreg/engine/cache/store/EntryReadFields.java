@@ -6,13 +6,12 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /*
- * The fields of a superclass lie together and first, so that a read, which finds most entries
- * outside the processor's caches, has to fetch as little as possible.
+ * The JVM places superclass fields first and together. Most entries are not in the processor's cache, so this layout minimizes the memory that a read fetches.
  */
 /**
- * What a read looks at of an entry.
+ * The fields of an entry that every read needs.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public abstract class EntryReadFields {
 
@@ -31,9 +30,7 @@ public abstract class EntryReadFields {
     private volatile boolean orphaned;
     private long hits;
 
-    /**
-     * @param value null if it is made when somebody reads it
-     */
+    /** Creates the fields; a null value is encoded on demand. */
     EntryReadFields(@Nullable Payload value, boolean ends) {
         this.value = value;
         this.expires = ends;
@@ -44,10 +41,10 @@ public abstract class EntryReadFields {
         return known != null ? known : encode();
     }
 
-    /** The value of one that is made now. */
+    /** Encodes the value on demand. */
     abstract Payload encode();
 
-    /** Whether its life ends at a deadline. */
+    /** Returns whether the entry has a deadline. */
     boolean expires() {
         return expires;
     }
@@ -57,9 +54,8 @@ public abstract class EntryReadFields {
     }
 
     /**
-     * Counts a use; of several at the same moment perhaps one, which is enough for metadata.
-     *
-     * @return about how many there were
+     * Counts a hit and returns the total. Concurrent hits may be lost, which is acceptable for
+     * metadata.
      */
     public long hit() {
         long uses = (long) HITS.getOpaque(this) + 1;
@@ -67,7 +63,7 @@ public abstract class EntryReadFields {
         return uses;
     }
 
-    /** Whether something that it depends on has left, so that it must not be read any more. */
+    /** Returns whether an input was evicted or expired, which makes this entry unreadable. */
     public boolean orphaned() {
         return orphaned;
     }

@@ -6,19 +6,15 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /*
- * Writes of a key make entries anew, all over the heap; its seat stays where it is. A read that asks
- * for nothing but the value finds it here and leaves the entry alone.
+ * Each write allocates a new entry somewhere on the heap, while the slot stays in place. A read that needs only the value takes it from the slot and does not touch the entry.
  *
- * The value belongs to the bearer. A writer changes the entry first, the value second and the bearer
- * last; a reader looks at them in the opposite order. If the bearer is the entry then the value is
- * that of the entry, because no entry comes back.
+ * A writer sets entry, then value, then valueOwner; a reader reads them in the opposite order. If valueOwner is the entry, the value belongs to that entry, because an entry is never stored twice.
  */
 /**
- * Holds the entry that a key has. A seat that was vacated is so for good: the next entry of its key
- * gets another one. So whoever finds a seat, wherever it is remembered, learns from it what holds.
+ * The holder of a key's current entry. A vacated slot stays empty, and the key's next entry gets a
+ * new slot, so a reference to a slot never yields a stale entry.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Entries of one key come from one thread
- * at a time; they go at any time.
+ * <p><b>Threads.</b> Thread-safe. One thread writes at a time; any thread may vacate the slot.
  */
 final class EntrySlot {
 
@@ -39,7 +35,7 @@ final class EntrySlot {
         }
     }
 
-    /** The policy learns of so many uses, and of every sixteenth after that. */
+    /** The eviction policy sees this many first accesses, then every sixteenth. */
     private static final int INITIAL_REPORTS = 16;
 
     private static final int REPORT_INTERVAL = 16;
@@ -64,14 +60,14 @@ final class EntrySlot {
         return key;
     }
 
-    /** What the key has; null for good if it has nothing any more. */
+    /** Returns the entry, or null once the slot is vacated. */
     @Nullable RegionEntry entry() {
         return entry;
     }
 
     /**
-     * The value of the entry, if that lasts until it is taken out, and this is not a use that the
-     * policy has to learn of. It counts as a use then.
+     * Returns the value and counts an access. Returns null if the entry must be checked or the
+     * eviction policy must see this access.
      */
     @Nullable Payload readHot() {
         RegionEntry owner = (RegionEntry) VALUE_OWNER.getAcquire(this);
@@ -84,27 +80,27 @@ final class EntrySlot {
         return seen;
     }
 
-    /** How often it was used since the entry was written. */
+    /** Returns the number of accesses since the entry was written. */
     long hits() {
         return (long) USES.getOpaque(this) - usesBefore;
     }
 
-    /** Whether it has an entry, and the policy need not learn of the next use. */
+    /** Returns whether the slot has an entry and the next access can bypass the eviction policy. */
     boolean isQuiet() {
         return !isReportDue() && entry != null;
     }
 
-    /** Counts a use; of several at the same moment perhaps one. */
+    /** Counts an access. Concurrent counts may be lost. */
     void use() {
         USES.setOpaque(this, (long) USES.getOpaque(this) + 1);
     }
 
-    /** Whether the policy learned of it often enough to do without the next uses. */
+    /** Returns whether the eviction policy has seen enough accesses to switch to sampling. */
     boolean isHot() {
         return (long) USES.getOpaque(this) >= INITIAL_REPORTS;
     }
 
-    /** Whether the next use is one that the policy has to learn of. */
+    /** Returns whether the eviction policy must see the next access. */
     boolean isReportDue() {
         return isReportDue((long) USES.getOpaque(this));
     }
@@ -113,30 +109,30 @@ final class EntrySlot {
         return (uses & REPORT_INTERVAL - 1) == 0 || uses < INITIAL_REPORTS;
     }
 
-    /** What the entry counts against the limit in bytes; for who writes. */
+    /** Returns the entry's charge against the byte limit. For the writer only. */
     int bytes() {
         return bytes;
     }
 
-    /** How many bytes the entry takes; for who writes. */
+    /** Returns the entry's heap size. For the writer only. */
     int heap() {
         return heap;
     }
 
-    /** Whether there is nothing special about how the entry is kept; for who writes. */
+    /** Returns whether the entry has the default attributes. For the writer only. */
     boolean isPlain() {
         return plain;
     }
 
     /**
-     * Puts an entry in the place of the present one.
+     * Replaces the entry.
      *
-     * @return that one; null if the seat is vacated, and then nothing changes
+     * @return the previous entry, or null if the slot is vacated and so unchanged
      */
     @Nullable RegionEntry replace(RegionEntry successor, int size, int taken) {
         RegionEntry former = entry;
         if (former == null || !ENTRY.compareAndSet(this, former, successor)) {
-            // Nobody else writes: it was vacated.
+            // There is no other writer, so the slot was vacated.
             return null;
         }
         publishValue(successor, size, taken);
@@ -156,7 +152,7 @@ final class EntrySlot {
         VALUE_OWNER.setRelease(this, lasting ? holder : null);
     }
 
-    /** Takes an entry out; false if it is not here any more. */
+    /** Vacates the slot if it holds this entry, and returns whether it did. */
     boolean vacate(RegionEntry leaving) {
         boolean mine = ENTRY.compareAndSet(this, leaving, null);
         if (mine) {
@@ -165,7 +161,7 @@ final class EntrySlot {
         return mine;
     }
 
-    /** Takes out whatever is here; null if that happened already. */
+    /** Vacates the slot and returns its entry, or null if it was already vacated. */
     @Nullable RegionEntry vacate() {
         RegionEntry left = (RegionEntry) ENTRY.getAndSet(this, null);
         clear();

@@ -7,77 +7,76 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the entries of a region within its number of entries, and drops those whose time is over.
+ * Holds the entries of a region, enforces its entry limit and drops expired entries.
  *
- * <p>Every entry that leaves, for whatever reason, is told once to the listener that the store was
- * made with; perhaps not if it was kept as {@link EntryAttributes#PLAIN} and another one took its
- * place. The listener is called while the store may hold locks, so it must not call back.
+ * <p>The listener is notified once of each evicted, expired or replaced entry; the replacement of a
+ * {@link EntryAttributes#PLAIN} entry may be skipped. The store may hold locks during that call, so
+ * the listener must not call back.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Writes of one key come from one thread
- * at a time.
+ * <p><b>Threads.</b> Thread-safe. Writes of one key come from one thread at a time.
  */
 public interface EntryStore {
 
-    /** Is told of entries that left. */
+    /** Listener for entries that the store drops, and for size changes. */
     @FunctionalInterface
     interface Listener {
         void removed(RegionEntry entry, RemovalReason reason);
 
         /**
-         * An entry was put in the place of whatever its key had.
+         * Reports the size change of a put.
          *
-         * @param bytes how many bytes more it counts than that against the limit
-         * @param heap how many bytes more it takes
+         * @param bytes the change in the charge against the byte limit
+         * @param heap the change in heap usage
          */
         default void grew(int bytes, int heap) {}
     }
 
     /**
-     * The value of a key, which counts as a use of it and as a hit of its entry; null if the entry
-     * has to be looked at.
+     * Returns a value by the fast path and counts a hit; null means the caller must use {@link
+     * #read}.
      */
     default @Nullable Payload readHot(String key) {
         return null;
     }
 
-    /** How often an entry was read. */
+    /** Returns the number of reads of an entry. */
     default long hits(RegionEntry entry) {
         return entry.hits();
     }
 
-    /** The entry of a key, which counts as a use of it. */
+    /** Returns the entry of a key and counts an access. */
     @Nullable RegionEntry read(String key);
 
-    /** The entry of a key, which does not count as a use of it. */
+    /** Returns the entry of a key without counting an access. */
     @Nullable RegionEntry peek(String key);
 
-    /** Puts an entry in the place of whatever its key had, and tells the listener how it grew. */
+    /** Adds or replaces an entry and reports the size change to the listener. */
     void put(RegionEntry entry);
 
-    /** Takes an entry out; false if it is not there any more. */
+    /** Removes an entry without notifying the listener; returns false if it is gone. */
     boolean remove(RegionEntry entry);
 
     /** Removes an entry to make room and notifies the listener; returns false if it is gone. */
     boolean evict(RegionEntry entry, RemovalReason reason);
 
-    /** The entries as of some moment during the iteration for each of them. */
+    /** Returns a weakly consistent view of the entries. */
     Iterable<RegionEntry> entries();
 
-    /** Some of the entries that would have to go next, the next one first. */
+    /** Returns the next entries to evict, in order. */
     Collection<RegionEntry> evictionCandidates(int count);
 
-    /** How long an entry still lives if nobody uses it; empty if its time is not limited. */
+    /** Returns the time until an entry expires if it is not accessed, or empty if it never does. */
     Optional<Duration> timeLeft(RegionEntry entry);
 
-    /** Does what was put off, if anything; cheap. */
+    /** Runs deferred maintenance, if any. The call is cheap. */
     default void maintain() {}
 
-    /** Does what is due: evictions, expirations. */
+    /** Applies all due evictions and expiries. */
     void cleanUp();
 
-    /** Gives no value away any more that is not looked for by {@link #read}. */
+    /** Disables {@link #readHot}. */
     default void close() {}
 
-    /** How many entries there are. */
+    /** Returns the number of entries. */
     long size();
 }

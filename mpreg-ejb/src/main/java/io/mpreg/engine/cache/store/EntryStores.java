@@ -8,13 +8,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Which store keeps a region by which policy. */
+/** Creates the store for a region's eviction policy. */
 public final class EntryStores {
 
     private EntryStores() {}
 
     /**
-     * @throws MpregRequestException if a setting makes no sense
+     * Validates region settings.
+     *
+     * @throws MpregRequestException if a setting is out of range
      */
     public static void check(RegionSpec spec) {
         if (spec.maxEntries().orElse(1) < 1) {

@@ -4,14 +4,13 @@ import io.mpreg.api.cache.RegionSpec;
 import java.util.function.Predicate;
 
 /**
- * Which entries a full region gives up first: those of the lowest rank, and among equals the one
- * not used for the longest time.
+ * The eviction order of a policy: lowest rank first, and least recently used among equals.
  *
  * <p><b>Threads.</b> Called under the lock of its store.
  */
 interface EvictionRanking {
 
-    /** How many entries in a row can be spared, so that it comes to an end. */
+    /** The limit of entries spared in a row, which ensures that eviction terminates. */
     int MAX_SPARED = 16;
 
     /** Ranks a new entry. */
@@ -22,27 +21,27 @@ interface EvictionRanking {
         added(entry);
     }
 
-    /** Learns that an entry left. */
+    /** Records the removal of an entry. */
     default void removed(RankedEntry entry, RemovalReason reason) {}
 
-    /** A rank that has more entries than it should; 0 for none. */
+    /** Returns a rank with too many entries, or 0 if there is none. */
     default int overfullRank() {
         return 0;
     }
 
-    /** Ranks an entry of a crowded rank lower. */
+    /** Lowers the rank of an entry in an overfull rank. */
     default void demote(RankedEntry entry) {}
 
-    /** Whether an entry that would have to go gets away once more. */
+    /** Returns whether an eviction candidate gets another chance. */
     default boolean spares(RankedEntry entry) {
         return false;
     }
 
     /**
-     * The ranking of a policy.
+     * Returns the ranking for a policy.
      *
-     * @param capacity how many entries the region holds
-     * @param needed whether others depend on an entry
+     * @param capacity the region's entry limit
+     * @param needed tests whether an entry has dependents
      */
     static EvictionRanking of(
             RegionSpec.Policy policy, long capacity, Predicate<RegionEntry> needed) {
@@ -58,7 +57,7 @@ interface EvictionRanking {
         };
     }
 
-    /** Who ends soonest goes first; who does not end goes last. */
+    /** Evicts the entry with the earliest deadline first, and entries without one last. */
     final class EarliestExpiry implements EvictionRanking {
         @Override
         public void added(RankedEntry entry) {
@@ -68,10 +67,9 @@ interface EvictionRanking {
     }
 
     /*
-     * Greedy dual size with frequency (Cherkasova 1998): the rank of what goes is added to
-     * everything that comes or is used later, so that old fame fades.
+     * Greedy dual size with frequency (Cherkasova 1998). The rank of an evicted entry is added to all later ranks, so that old accesses lose weight.
      */
-    /** Who is cheap to compute again in proportion to its use and size goes first. */
+    /** Evicts the entry with the lowest cost times accesses per byte first. */
     final class CostBySize implements EvictionRanking {
         private double age;
 
@@ -89,7 +87,7 @@ interface EvictionRanking {
         }
     }
 
-    /** The least recently used one goes first, unless others depend on it. */
+    /** Evicts the least recently used entry first, unless it has dependents. */
     final class DependencyAware implements EvictionRanking {
         private final Predicate<RegionEntry> needed;
 

@@ -4,20 +4,20 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries whose life ends, by when it does.
+ * The entries with a deadline, earliest first.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class ExpiryQueue {
 
     private final ConcurrentSkipListSet<RegionEntry> byEnd =
             new ConcurrentSkipListSet<>(ExpiryQueue::compare);
 
-    /** Whether there ever was one: most regions have none. */
+    /** Set by the first addition. Most regions never have a deadline. */
     private volatile boolean used;
 
     private static int compare(RegionEntry a, RegionEntry b) {
-        // By difference, because the clock's nanoseconds may overflow.
+        // Compare by difference, because the monotonic clock may overflow.
         int byDeadline = Long.signum(a.attributes().deadline() - b.attributes().deadline());
         return byDeadline != 0 ? byDeadline : Long.compare(a.version(), b.version());
     }
@@ -33,7 +33,7 @@ final class ExpiryQueue {
         }
     }
 
-    /** The one that ends first. */
+    /** Returns the entry that expires first, or null. */
     @Nullable RegionEntry first() {
         return used ? firstOf() : null;
     }

@@ -4,17 +4,17 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seats that are used most, each to be found at one look by the hash of its key. It grows with
- * the number of entries, up to a limit, and holds no seat for long that was vacated.
+ * A direct-mapped table of the most used slots, indexed by key hash. It grows with the store up to
+ * a limit, and releases vacated slots promptly.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 final class HotSlots {
 
     private static final int MAX_LENGTH = 1 << 17;
     private static final int MIN_LENGTH = 1 << 6;
 
-    /** Spreads hashes: the golden ratio of 32 bits. */
+    /** The 32-bit golden ratio, which spreads hashes. */
     private static final int SPREAD = 0x9E3779B9;
 
     private volatile boolean closed;
@@ -25,7 +25,7 @@ final class HotSlots {
         return key.hashCode() * SPREAD >>> 15 & length - 1;
     }
 
-    /** The seat of a key, perhaps vacated; null if it is not in the row. */
+    /** Returns the slot of a key, which may be vacated, or null if the table does not have it. */
     @Nullable EntrySlot find(String key) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
         EntrySlot slot = slots.getAcquire(place(key, slots.length()));
@@ -33,7 +33,7 @@ final class HotSlots {
     }
 
     /**
-     * Whether a seat that was found elsewhere would better be here: there is room, or it is used.
+     * Returns whether to add a slot: it is hot, and its position is free or it is due to take over.
      */
     boolean wants(EntrySlot slot) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
@@ -42,9 +42,9 @@ final class HotSlots {
     }
 
     /**
-     * Takes a seat into the row, in the place of another one if there is one.
+     * Adds a slot, replacing any other slot at its position.
      *
-     * @param size how many seats there are altogether
+     * @param size the number of slots in the store
      */
     void add(EntrySlot slot, long size) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
@@ -55,7 +55,7 @@ final class HotSlots {
         int place = place(slot.key(), slots.length());
         slots.set(place, slot);
         if (slot.entry() == null || closed) {
-            // Whoever vacated it, or closed, may have looked here before.
+            // The thread that vacated the slot or closed the table may have missed this write.
             slots.compareAndSet(place, slot, null);
         }
     }
@@ -68,13 +68,13 @@ final class HotSlots {
         return length;
     }
 
-    /** Lets go of all seats, and takes none any more. */
+    /** Releases all slots and accepts no more. */
     void close() {
         closed = true;
         table = new AtomicReferenceArray<>(1);
     }
 
-    /** Lets go of a seat that was vacated. */
+    /** Releases a vacated slot. */
     void remove(EntrySlot slot) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
         int place = place(slot.key(), slots.length());

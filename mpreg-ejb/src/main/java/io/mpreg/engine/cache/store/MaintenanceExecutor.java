@@ -5,15 +5,13 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /*
- * Caffeine notes uses and writes, and asks now and then for a run that orders its entries
- * accordingly and makes room. To wake a thread for each takes longer than such a run itself.
+ * Caffeine buffers reads and writes, and periodically requests a run that reorders and evicts entries. Waking another thread costs more than the run itself.
  */
 /**
- * Runs what a store has to do now and then on the threads of those who use it, and no more often
- * than is worth it: what is asked for too soon is put off until somebody is told to catch up.
+ * Runs a store's maintenance on the calling thread at a limited rate. A task that comes too soon is
+ * deferred until {@link #catchUp}.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. {@link #execute} is called by one at a
- * time.
+ * <p><b>Threads.</b> Thread-safe. One thread at a time calls {@link #execute}.
  */
 final class MaintenanceExecutor implements Executor {
 
@@ -39,7 +37,7 @@ final class MaintenanceExecutor implements Executor {
         }
     }
 
-    /** Does what was put off. */
+    /** Runs the deferred task, if any. */
     void catchUp() {
         Runnable task = due;
         if (task != null) {

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An entry and its rank. <b>Not</b> safe for use by several threads. */
+/** An entry and its rank. Not thread-safe. */
 final class RankedEntry {
 
     static final Comparator<RankedEntry> BY_RANK =
@@ -35,7 +35,7 @@ final class RankedEntry {
         this.uses = 1;
     }
 
-    /** What comes before every entry of a rank. */
+    /** Returns a search key that sorts before every entry of a rank. */
     static RankedEntry below(double rank) {
         return new RankedEntry(rank);
     }
@@ -48,7 +48,7 @@ final class RankedEntry {
         return rank;
     }
 
-    /** Ranks it; only while it is not filed. */
+    /** Sets the rank. The entry must not be in the rank order during the call. */
     void rank(double value) {
         rank = value;
     }
@@ -62,7 +62,7 @@ final class RankedEntry {
         uses++;
     }
 
-    /** Makes it the latest of its rank without a use. */
+    /** Makes the entry the most recent of its rank without counting an access. */
     void moved(long order) {
         lastUse = order;
     }

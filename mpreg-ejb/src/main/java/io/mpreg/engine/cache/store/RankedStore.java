@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that ranks its entries by a policy; the lowest one goes first when it is full.
+ * A store that ranks its entries by a policy and evicts the lowest first.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. One lock for everything: such a region
- * is chosen for what it keeps, not for its speed.
+ * <p><b>Threads.</b> Thread-safe, with a single lock: these policies are chosen for their eviction
+ * order, not for speed.
  */
 final class RankedStore implements EntryStore {
 
@@ -73,7 +73,7 @@ final class RankedStore implements EntryStore {
         ranking.added(ranked);
         entries.put(entry.key(), ranked);
         while (entries.size() > maxEntries) {
-            // The new entry is ranked only afterwards: it does not have to go itself.
+            // The new entry joins the rank order afterwards, so it cannot evict itself.
             take(lowest(), RemovalReason.EVICTED);
         }
         byRank.add(ranked);

@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One writing of one key. Compared by identity: another writing of the same key is another entry.
+ * One stored version of a key. Every write creates a new entry; entries compare by identity.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class RegionEntry extends EntryReadFields {
 
@@ -46,7 +46,7 @@ public final class RegionEntry extends EntryReadFields {
         this(owner, key, value, null, version, millis, attributes);
     }
 
-    /** An entry that is a data structure. */
+    /** Creates an entry for a data structure. */
     public RegionEntry(
             Owner owner,
             String key,
@@ -72,7 +72,7 @@ public final class RegionEntry extends EntryReadFields {
         this.version = version;
         this.createdMillis = millis;
         this.attributes = attributes;
-        // As they are now: a structure goes on to the entry that a change makes of this one.
+        // Fix the sizes now, because the next entry of the key shares and changes the structure.
         this.size = value == null ? structure.bytes() : value.size();
         this.heap = estimateHeap(value == null ? structure.heap() : size, value);
     }
@@ -82,7 +82,7 @@ public final class RegionEntry extends EntryReadFields {
         return Objects.requireNonNull(structure, "structure").payload();
     }
 
-    /** The structure that it is, in the form that operations work on; null if it has none. */
+    /** Returns the parsed data structure, or null for a plain value. */
     public @Nullable MutableStructure structure() {
         return structure;
     }
@@ -111,28 +111,27 @@ public final class RegionEntry extends EntryReadFields {
         return attributes;
     }
 
-    /** What it counts against the limit in bytes. */
+    /** Returns the charge against the region's byte limit. */
     public int bytes() {
         return attributes.weight() == EntryAttributes.BY_SIZE ? size : attributes.weight();
     }
 
-    /** Claims to load it anew; false if somebody does already. */
+    /** Claims the refresh of this entry; returns false if one is in flight. */
     public synchronized boolean beginRefresh() {
         boolean mine = !refreshing;
         refreshing = true;
         return mine;
     }
 
-    /** Lets somebody else try. */
+    /** Allows another refresh. */
     public synchronized void endRefresh() {
         refreshing = false;
     }
 
     /*
-     * An entry with its place in the store takes about 300 bytes besides its key and value, and as
-     * much again where other nodes have it too, for each tag and for each input; a deadline 70.
+     * An entry and its slot take about 300 bytes besides key and value. Replication, each tag and each input add as much again, and a deadline adds 70.
      */
-    /** About how many bytes of heap it takes. */
+    /** Returns the estimated heap size in bytes. */
     public int heap() {
         return heap;
     }

@@ -1,19 +1,18 @@
 package io.mpreg.engine.cache.store;
 
-/** Why an entry left its region. */
+/** The reason that an entry left its region. */
 public enum RemovalReason {
-    /** Another one took its place. */
+    /** A write replaced the entry. */
     REPLACED,
-    /** It was removed or invalidated. */
+    /** The entry was removed or invalidated. */
     REMOVED,
-    /** It had to make room within the limits of its region. */
+    /** The region reached its capacity. */
     EVICTED,
-    /** It had to make room because the node is short of memory. */
+    /** The node was short of memory. */
     RECLAIMED,
-    /** Its time was over. */
+    /** The entry expired. */
     EXPIRED;
 
-    /** Whether it had to make room. */
     boolean isEviction() {
         return this == EVICTED || this == RECLAIMED;
     }

@@ -4,8 +4,8 @@ package io.mpreg.engine.cache.store;
  * Segmented LRU with four segments (Huang et al., An Analysis of Facebook Photo Caching, 2013).
  */
 /**
- * Entries begin in the lowest of four segments and rise by one with every use; a segment that holds
- * more than its quarter gives the one not used for the longest time back to the segment below.
+ * Entries start in the lowest of four segments and rise by one with each access. A segment with
+ * more than a quarter of the capacity demotes its least recently used entry.
  */
 final class SegmentedLru implements EvictionRanking {
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an atomic operation makes of a value: pure, without a cache.
+ * The outcome of an atomic operation, computed without side effects.
  *
- * @param write what is to be written; empty if nothing is
- * @param reason why nothing is; empty if something is
+ * @param write the value to write; empty if the operation is refused
+ * @param reason the reason for a refusal; empty on success
  */
 public record AtomicOutcome(Optional<Payload> write, String reason) {
 

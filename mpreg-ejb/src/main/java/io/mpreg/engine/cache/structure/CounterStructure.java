@@ -4,7 +4,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.StructureType;
 import org.jspecify.annotations.Nullable;
 
-/** A number: every operation yields it as it is afterwards. Its size is 1, or 0 without entry. */
+/** A JSON number. Every operation returns the new value. The size is 1, or 0 without an entry. */
 final class CounterStructure implements Structure {
 
     @Override

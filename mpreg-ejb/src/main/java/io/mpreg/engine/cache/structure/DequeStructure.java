@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values in a line, as a JSON array: a queue gives out the first one, a stack the last one. An
- * empty line gives out null.
+ * A queue or stack stored as a JSON array. A queue returns its first element and a stack its last;
+ * both return null when empty.
  */
 final class DequeStructure implements Structure {
 

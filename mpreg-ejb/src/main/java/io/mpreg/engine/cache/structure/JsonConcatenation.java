@@ -4,16 +4,16 @@ import io.mpreg.api.Payload;
 import io.mpreg.wire.json.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Extends strings and arrays of JSON by their bytes, so that nothing but these is read. */
+/** Extends JSON strings and arrays without parsing them. */
 final class JsonConcatenation {
 
     private JsonConcatenation() {}
 
     /**
-     * A string that is extended by a string, or an array by an item.
+     * Joins two strings, or adds an item to an array.
      *
-     * @param tree what is added, as a tree
-     * @return null if it is not as simple as that
+     * @param tree the added value, parsed
+     * @return null if the caller must parse the values instead
      */
     static @Nullable Payload join(
             Payload before, Payload value, @Nullable Object tree, boolean atEnd) {

@@ -9,25 +9,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Values of JSON of which no two are the same, by {@link JsonTrees#same}, each found by its hash;
- * with something that belongs to it. <b>Not</b> safe for use by several threads.
- */
+/** A hash map whose keys are JSON values, compared by {@link JsonTrees#same}. Not thread-safe. */
 final class JsonKeyedMap<V> {
 
     private static final Object NULL = new Object();
 
     private final Map<Object, V> byForm = new LinkedHashMap<>();
 
-    /** What belongs to a value; null if the value is not there. */
     @Nullable V get(@Nullable Object value) {
         return byForm.get(canonical(value));
     }
 
-    /**
-     * Adds a value behind the others, or in the place of the same one; returns what belonged to
-     * that.
-     */
+    /** Adds a mapping at the end or replaces one in place; returns the previous value. */
     @Nullable V put(@Nullable Object value, V belonging) {
         return byForm.put(canonical(value), belonging);
     }
@@ -44,12 +37,12 @@ final class JsonKeyedMap<V> {
         return byForm.size();
     }
 
-    /** What belongs to the values, in the order in which they were added. */
+    /** Returns the values in insertion order. */
     Iterable<V> all() {
         return byForm.values();
     }
 
-    /** Equal for values that are the same. */
+    /** Returns a form whose {@code equals} matches JSON equality. */
     private static Object canonical(@Nullable Object value) {
         if (value == null) {
             return NULL;
@@ -72,7 +65,7 @@ final class JsonKeyedMap<V> {
 
     private static Object number(BigDecimal number) {
         BigDecimal stripped = number.stripTrailingZeros();
-        // Whole ones may be the same as a Long.
+        // Whole numbers may equal a Long.
         if (stripped.scale() > 0 || (long) stripped.precision() - stripped.scale() > 19) {
             return stripped;
         }

@@ -15,15 +15,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Payloads as JSON trees, and what it means for two of them to be the same. */
+/** Conversion, equality and arithmetic for JSON trees. */
 public final class JsonTrees {
 
-    /** How far the digits of a number may reach in either direction to be computed with. */
+    /** The limit of digits on either side of the decimal point in arithmetic. */
     private static final int MAX_DIGITS = 1000;
 
     private JsonTrees() {}
 
-    /** The tree of a payload; one that is not JSON is stood for by its bytes in Base64. */
+    /** Parses a payload. Other content than JSON becomes an object with the bytes in Base64. */
     public static @Nullable Object tree(Payload payload) {
         if (!payload.isJson()) {
             return Map.of(
@@ -40,7 +40,7 @@ public final class JsonTrees {
     }
 
     /**
-     * The payload of a tree.
+     * Returns the payload of a tree.
      *
      * @throws MpregRequestException if it is nested too deeply to be read again
      */
@@ -52,17 +52,17 @@ public final class JsonTrees {
         return Payload.json(Json.write(tree));
     }
 
-    /** How many bytes more an array has with a value. */
+    /** Returns the bytes that a value adds to an array. */
     static int sizeOf(@Nullable Object tree) {
         return Json.write(tree).length + 1;
     }
 
-    /** Whether two payloads are the same value: of JSON by what it says, of others by the bytes. */
+    /** Returns whether two payloads are equal: JSON by value, other content by bytes. */
     static boolean same(Payload a, Payload b) {
         return a.equals(b) || a.isJson() && b.isJson() && same(tree(a), tree(b));
     }
 
-    /** Whether two trees say the same: 1 and 1.0 do, and the order of fields does not matter. */
+    /** Returns whether two trees are equal. 1 equals 1.0, and field order does not matter. */
     public static boolean same(@Nullable Object a, @Nullable Object b) {
         if (a instanceof Number x && b instanceof Number y) {
             return compare(x, y) == 0;
@@ -82,7 +82,7 @@ public final class JsonTrees {
                 : decimal(a).compareTo(decimal(b));
     }
 
-    /** The sum, whole if it is whole; empty if it is out of range. */
+    /** Returns the sum, as a Long if possible, or empty if it is out of range. */
     static Optional<Number> sum(Number a, Number b) {
         if (a instanceof Long x && b instanceof Long y) {
             long sum = x + y;

@@ -5,7 +5,7 @@ import io.mpreg.api.cache.StructureType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Values in an order: a JSON array. A negative index counts from the end. */
+/** A list stored as a JSON array. A negative index counts from the end. */
 final class ListStructure implements Structure {
 
     @Override

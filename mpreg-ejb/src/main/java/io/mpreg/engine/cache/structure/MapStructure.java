@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values by field: a JSON object. */
+/** A map stored as a JSON object. */
 final class MapStructure implements Structure {
 
     @Override

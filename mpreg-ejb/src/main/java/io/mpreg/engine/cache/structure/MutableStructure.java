@@ -6,15 +6,14 @@ import io.mpreg.api.cache.StructureType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of an entry that is a data structure, in the form that operations work on. It passes
- * from an entry to the one that a change makes of it, so that a change costs what it changes; the
- * JSON of the whole is written when somebody reads it.
+ * The parsed form of a data structure. It passes from each entry of a key to the next, so a change
+ * does not process the whole value. The JSON is written on demand.
  *
- * <p><b>Threads.</b> Changed under the stripe of its key, read by any number of threads.
+ * <p><b>Threads.</b> Changed under the key lock; any thread may read it.
  */
 public final class MutableStructure {
 
-    /** About how many bytes of heap an element takes besides its text. */
+    /** The estimated heap overhead of an element in bytes. */
     private static final int ELEMENT = 120;
 
     private final StructureType type;
@@ -25,8 +24,10 @@ public final class MutableStructure {
     private @Nullable Payload payload;
 
     /**
-     * @param before the JSON of the structure; null for one that is not there
-     * @throws io.mpreg.api.MpregRequestException if it is no such structure
+     * Parses a structure.
+     *
+     * @param before its JSON, or null for a new structure
+     * @throws io.mpreg.api.MpregRequestException if the JSON has another type
      */
     public MutableStructure(StructureType type, @Nullable Payload before) {
         this.type = type;
@@ -44,7 +45,7 @@ public final class MutableStructure {
         return type;
     }
 
-    /** Carries out an operation. What it yields is to be used before the next one. */
+    /** Applies an operation. The outcome is valid only until the next operation. */
     public synchronized StructureOutcome apply(String operation, StructureArguments arguments) {
         StructureOutcome step = structure.apply(state, operation, arguments);
         size = step.size();
@@ -56,7 +57,7 @@ public final class MutableStructure {
         return step;
     }
 
-    /** The JSON of the structure. */
+    /** Returns the JSON of the structure. */
     public synchronized Payload payload() {
         Payload written = payload;
         if (written == null) {
@@ -67,12 +68,12 @@ public final class MutableStructure {
         return written;
     }
 
-    /** About how many bytes the JSON has. */
+    /** Returns the approximate size of the JSON in bytes. */
     public synchronized int bytes() {
         return bytes;
     }
 
-    /** About how many bytes of heap the structure takes. */
+    /** Returns the estimated heap size in bytes. */
     public synchronized int heap() {
         return (int) Math.min(Integer.MAX_VALUE / 2, 2L * bytes + size * ELEMENT);
     }

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Values of which no two are the same, in the order in which they were added: a JSON array. */
+/** A set stored as a JSON array in insertion order. */
 final class SetStructure implements Structure {
 
-    /** A member as it was added; null is one, too. */
+    /** A member in its original form, which may be null. */
     private record Member(@Nullable Object value) {}
 
     @Override

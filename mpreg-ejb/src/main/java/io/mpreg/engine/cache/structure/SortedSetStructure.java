@@ -10,16 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members with scores, the lowest score first and members of one score by their text: a JSON array
- * of {@code {"member", "score"}}.
+ * A sorted set stored as a JSON array of {@code {"member", "score"}}, ordered by ascending score
+ * and then by the member's text.
  */
 final class SortedSetStructure implements Structure {
 
     /**
-     * A member in its place.
+     * A member with its score.
      *
-     * @param text what it is sorted by among members of its score
-     * @param tree as it stands in the JSON
+     * @param text the sort key among equal scores
+     * @param tree the JSON form
      */
     private record Ranked(String text, Number score, Map<?, ?> tree) {
 
@@ -44,10 +44,10 @@ final class SortedSetStructure implements Structure {
         }
     }
 
-    /** The members in their order, and each by its value. */
+    /** The members in sorted order, and indexed by value. */
     private record Ranks(List<Ranked> order, JsonKeyedMap<Ranked> members) {
 
-        /** Where a member belongs, or the first of those that are neither before nor behind it. */
+        /** Returns the first position whose member does not sort before this one. */
         int place(Ranked ranked) {
             int low = 0;
             int high = order.size();
@@ -62,7 +62,7 @@ final class SortedSetStructure implements Structure {
             return low;
         }
 
-        /** Where a member is. */
+        /** Returns the position of a member. */
         int find(Ranked ranked) {
             int at = place(ranked);
             while (order.get(at) != ranked) {

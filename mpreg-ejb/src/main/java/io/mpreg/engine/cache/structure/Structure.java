@@ -10,31 +10,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of data structure. It works on a state of its own, which it may change, and only after
- * everything has been checked: an operation that fails changes nothing.
+ * A kind of data structure. An operation validates everything before it changes the state, so a
+ * failed operation changes nothing.
  */
 interface Structure {
 
     /**
-     * Carries out an operation.
+     * Applies an operation to a state.
      *
-     * @param state the structure
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} for an unknown operation or a
-     *     missing argument; {@link ErrorCode#CONFLICT} if the tree is something else
+     *     missing argument; {@link ErrorCode#CONFLICT} if the entry has another type
      */
     StructureOutcome apply(@Nullable Object state, String operation, StructureArguments arguments);
 
     /**
-     * The state of a structure that is a JSON tree.
+     * Builds the state from a JSON tree.
      *
-     * @param tree null for one that is not there
-     * @throws MpregRequestException {@link ErrorCode#CONFLICT} if the tree is something else
+     * @param tree null for a new structure
+     * @throws MpregRequestException {@link ErrorCode#CONFLICT} if the tree has another type
      */
     default @Nullable Object state(@Nullable Object tree) {
         return tree;
     }
 
-    /** The JSON tree of a state, which must not be changed. */
+    /** Returns the JSON tree of a state, which must not be changed. */
     default @Nullable Object tree(@Nullable Object state) {
         return state;
     }
@@ -51,7 +50,7 @@ interface Structure {
         };
     }
 
-    /** The tree as a list; a missing one is empty. */
+    /** Returns the tree as a list; a missing one is empty. */
     @SuppressWarnings("unchecked") // a parsed array holds whatever JSON holds
     static List<@Nullable Object> list(@Nullable Object tree, StructureType type) {
         if (tree == null) {
@@ -76,29 +75,29 @@ interface Structure {
                 "a " + type + " has no operation '" + operation + "'; it has " + known);
     }
 
-    /** What an operation yields that only reads. */
+    /** Returns the outcome of a read. */
     static StructureOutcome read(@Nullable Object result, List<?> tree) {
         return new StructureOutcome(result, tree.size(), false, tree, 0);
     }
 
-    /** What an operation yields that writes. */
+    /** Returns the outcome of a write. */
     static StructureOutcome wrote(@Nullable Object result, List<?> tree, int grown) {
         return new StructureOutcome(result, tree.size(), true, tree, grown);
     }
 
-    /** What an operation yields that takes an element out. */
+    /** Returns the outcome of removing an element. */
     static StructureOutcome took(@Nullable Object element, List<?> tree) {
         return wrote(element, tree, -JsonTrees.sizeOf(element));
     }
 
-    /** Empties a list; yields how many elements went. */
+    /** Empties a list. The result is the number of elements removed. */
     static StructureOutcome clear(List<?> items) {
         int count = items.size();
         items.clear();
         return new StructureOutcome((long) count, 0, count > 0, items, Integer.MIN_VALUE / 2);
     }
 
-    /** The part of a list between two positions, of which negative ones count from the end. */
+    /** Returns the elements between two positions. Negative positions count from the end. */
     static <T extends @Nullable Object> List<T> slice(List<T> items, StructureArguments arguments) {
         int from = position(arguments.index("from", 0), items.size());
         int to = position(arguments.index("to", items.size()), items.size());

@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of an operation on a data structure, as trees by name. */
+/** The named arguments of a data structure operation, as JSON trees. */
 public final class StructureArguments {
 
-    /** The most bytes that a structure adds to a value. */
+    /** The largest overhead that a structure adds to a value, in bytes. */
     private static final int ENVELOPE = 64;
 
     private final String operation;
@@ -37,12 +37,12 @@ public final class StructureArguments {
         return new StructureArguments(operation, trees, size);
     }
 
-    /** The most bytes that the JSON of a structure can grow by with them. */
+    /** Returns an upper bound for the bytes that these arguments add to a structure. */
     public int size() {
         return size;
     }
 
-    /** Whether one of them may be nested too deeply for a structure. */
+    /** Returns whether an argument may be nested too deeply for a structure. */
     public boolean isDeep() {
         for (Object value : values.values()) {
             if (!JsonTrees.fits(value, Json.MAX_DEPTH - 2)) {
@@ -52,7 +52,7 @@ public final class StructureArguments {
         return false;
     }
 
-    /** The value of an argument, which may be null but must be there. */
+    /** Returns a required argument, whose value may be null. */
     @Nullable Object value(String name) {
         if (!values.containsKey(name)) {
             throw MpregRequestException.field(
@@ -61,7 +61,7 @@ public final class StructureArguments {
         return values.get(name);
     }
 
-    /** The value of an argument, or of {@code value} if only that is there. */
+    /** Returns a required argument, accepting {@code value} as its alternative name. */
     @Nullable Object valueOf(String name) {
         return value(values.containsKey(name) || !values.containsKey("value") ? name : "value");
     }
@@ -85,7 +85,7 @@ public final class StructureArguments {
         return there ? number(name) : otherwise;
     }
 
-    /** A whole number, which must be there. */
+    /** Returns a required integer argument. */
     int index(String name) {
         return whole(name, value(name));
     }

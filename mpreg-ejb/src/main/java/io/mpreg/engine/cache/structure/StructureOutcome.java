@@ -3,13 +3,13 @@ package io.mpreg.engine.cache.structure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation on a data structure did.
+ * The outcome of a data structure operation.
  *
- * @param result what it yields, as a tree
- * @param size how many elements the structure has now
- * @param changed whether it is to be written
- * @param state the structure as it is now
- * @param grown about how many bytes its JSON has more than before
+ * @param result the result as a JSON tree
+ * @param size the number of elements afterwards
+ * @param changed whether the structure must be written
+ * @param state the state afterwards
+ * @param grown the approximate growth of the JSON in bytes
  */
 public record StructureOutcome(
         @Nullable Object result, long size, boolean changed, Object state, int grown) {}

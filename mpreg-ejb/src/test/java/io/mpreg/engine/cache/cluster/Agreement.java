@@ -34,24 +34,24 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Several caches over a network that loses, doubles and reorders what they tell each other, and
- * cuts nodes off; once it is healed, they agree. What happens follows from a seed.
+ * A seeded simulation of several caches on a network that loses, duplicates and reorders messages
+ * and isolates nodes. The caches must agree once the network heals.
  */
 public final class Agreement {
 
     private static final int STEPS = 150;
     private static final int KEYS = 12;
 
-    /** How long it takes at the most until nodes that can reach each other agree. */
+    /** The longest time that connected nodes need to agree. */
     private static final int REPAIR_MILLIS = 10_000;
 
     private Agreement() {}
 
     /**
-     * What became of a seed, or of several.
+     * The result of one or more seeds.
      *
-     * @param strict with how many seeds nothing may be missing anywhere
-     * @param disagreements where nodes differ
+     * @param strict the number of seeds for which no entry may be missing
+     * @param disagreements the differences between nodes
      */
     public record Outcome(
             int seeds,
@@ -206,9 +206,8 @@ public final class Agreement {
             world.add("late", settings);
         }
         world.settle();
-        // With room for few entries or for fewer tombstones than there are keys, with tombstones
-        // that do not outlast the cuts and what is repaired after them, and in doubt about an
-        // input, an entry may be missing somewhere.
+        // An entry may be missing if the region is small, an input may be stale, or tombstones are
+        // fewer than keys or do not outlast a partition and its repair.
         boolean mayMiss =
                 small
                         || dependent
@@ -218,7 +217,7 @@ public final class Agreement {
         return world.end(!mayMiss, disagreements(world, mayMiss, "seed " + seed));
     }
 
-    /** Regions of copies: no copy is older than the last write. */
+    /** INVALIDATION regions: no entry is older than the last write. */
     public static Outcome invalidating(long seed) {
         SplittableRandom choice = new SplittableRandom(seed * 17 + 3);
         World world = new World(seed, settings(choice), 2 + choice.nextInt(3));

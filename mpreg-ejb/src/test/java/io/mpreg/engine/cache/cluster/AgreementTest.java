@@ -7,8 +7,8 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever the network did, caches agree once it is healed. The properties {@code cache.seeds} and
- * {@code cache.first} say how many seeds are tried, and from which on.
+ * Caches agree once the network heals. The properties {@code cache.seeds} and {@code cache.first}
+ * set the number of seeds and the first seed.
  */
 class AgreementTest {
 

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** What several nodes have of a region is compared, mended and fetched. */
+/** Checking, repairing and fetching a region across several nodes. */
 class ConsistencyTest {
 
     private static final RegionSpec REPLICATED =
@@ -48,7 +48,7 @@ class ConsistencyTest {
         world.nodes.forEach(node -> node.region("r").configure(spec));
     }
 
-    /** Carries what is on its way, without giving the nodes time to compare by themselves. */
+    /** Runs a check before the periodic digests can repair anything. */
     private CacheCheck checkAtOnce(boolean repair) {
         CompletableFuture<CacheCheck> check = on(0).check(repair).toCompletableFuture();
         world.time.advance(Duration.ofMillis(10));

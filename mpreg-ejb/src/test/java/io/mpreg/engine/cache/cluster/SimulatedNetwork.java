@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
 /**
- * Carries messages between caches on a virtual clock, and loses, doubles, delays and thereby
- * reorders them, or cuts a node off, as a seed says.
+ * A seeded network on a virtual clock that loses, duplicates, delays and reorders messages, and
+ * isolates nodes.
  */
 final class SimulatedNetwork {
 

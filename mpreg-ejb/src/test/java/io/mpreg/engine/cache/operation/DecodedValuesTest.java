@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 
 class DecodedValuesTest {
 
-    /** Nothing in it can be changed. */
+    /** An immutable record. */
     record Point(int x, String name) {}
 
-    /** What it holds can be changed. */
+    /** A record with mutable content. */
     record Bag(List<Object> things) {}
 
     /** Makes objects of the types above, a new one each time, and counts them. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Readers that go by the seats while entries are replaced, taken out and evicted. */
+/** Readers use the slots while entries are replaced, removed and evicted. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class EntrySlotStressTest {
 
@@ -36,7 +36,7 @@ class EntrySlotStressTest {
     private final CacheClient region = cache.client("r");
     private final ExecutorService threads = Executors.newFixedThreadPool(4);
 
-    /** The least that a reader may find of each key from now on. */
+    /** The lowest value that a reader may still see for each key. */
     private final AtomicLongArray floors = new AtomicLongArray(KEYS);
 
     private final AtomicInteger writers = new AtomicInteger(2);
@@ -47,8 +47,7 @@ class EntrySlotStressTest {
     }
 
     /*
-     * Values of a key go up. Once a write has returned, or somebody has read its value, nobody reads an
-     * older one; once a removal has returned, nobody reads what was there before.
+     * The values of a key increase. After a write returns or its value is read, no reader sees an older value. After a removal returns, no reader sees the removed value.
      */
     @ParameterizedTest
     @ValueSource(ints = {100, 3})
@@ -68,7 +67,7 @@ class EntrySlotStressTest {
         assertThat(region.stats().bytes()).isZero();
     }
 
-    /** Writes every other key; returns how often. */
+    /** Writes every other key and returns the number of writes. */
     private Long write(int first) {
         try {
             SplittableRandom random = new SplittableRandom(first);
@@ -91,7 +90,7 @@ class EntrySlotStressTest {
                     case 6 -> region.put(key, n, PutOptions.NONE.dependsOn("in." + at));
                     default -> region.put(key, n);
                 }
-                // Whatever was there is over, or it is what was written now.
+                // The key now has either no entry or the value just written.
                 floors.accumulateAndGet(at, n, Math::max);
             }
             return (long) WRITES;
@@ -120,7 +119,7 @@ class EntrySlotStressTest {
         };
     }
 
-    /** Evictions and writes of the same keys: what a write left is there, or nothing is. */
+    /** Evictions race with writes of the same keys. */
     @Test
     void aWriterFindsItsOwnValueOrNothing() throws Exception {
         region.configure(RegionSpec.defaults().maxEntries(3));
@@ -152,7 +151,7 @@ class EntrySlotStressTest {
         assertThat(region.stats().size()).isLessThanOrEqualTo(3);
     }
 
-    /** A seat alone: neither its value nor its entry is older than either was before. */
+    /** A slot never returns a value or entry older than one it returned before. */
     @Test
     void aSeatNeverGoesBack() throws Exception {
         RegionEntry.Owner home = () -> "home";

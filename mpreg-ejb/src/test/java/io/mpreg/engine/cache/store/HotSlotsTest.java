@@ -15,16 +15,16 @@ import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What is read without the policy is kept as well as with it, and counted like everything else. */
+/** Reads that bypass the eviction policy keep the hit rate and are counted like other reads. */
 class HotSlotsTest {
 
     private static final int OPERATIONS = 120_000;
     private static final double TOLERANCE = 0.015;
 
-    /** Where the policy's choice by chance between entries alike decides. */
+    /** The tolerance for workloads decided by the policy's random tie-breaking. */
     private static final double CHANCE = 0.06;
 
-    /** Of one round, chance in the policy is more than that at times. */
+    /** A single round can exceed the tolerance by chance. */
     private static final int ROUNDS = 8;
 
     private final CacheFixture cache = new CacheFixture();
@@ -79,7 +79,7 @@ class HotSlotsTest {
         for (int round = 0; round < ROUNDS; round++) {
             Use front = new Use(room);
             Use alone = new Use(room);
-            // Nothing is in front any more: the policy learns of every use.
+            // Closing disables the hot slots, so the policy sees every access.
             alone.store.close();
             for (int n = 0; n < OPERATIONS; n++) {
                 String key = "k" + access.applyAsInt(n);
@@ -95,7 +95,7 @@ class HotSlotsTest {
                 .isGreaterThan(without - tolerance);
     }
 
-    /** A store, and how often it had what was looked for. */
+    /** A store and its hit count. */
     private final class Use {
 
         private final EntryStore store;

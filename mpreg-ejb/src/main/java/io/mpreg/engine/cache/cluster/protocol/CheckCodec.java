@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fingerprints and what is asked and answered about them, as bytes. */
+/** Binary encoding of fingerprints, consistency checks and their replies. */
 final class CheckCodec {
 
     private CheckCodec() {}

@@ -6,25 +6,24 @@ import io.mpreg.engine.time.VectorClock;
 import java.util.List;
 import java.util.Map;
 
-/** What one cache tells another. */
+/** A message between the caches of two nodes. */
 public sealed interface PeerMessage {
 
-    /** The region that it is about; empty if it is about all. */
+    /** Returns the region concerned, or an empty string for all regions. */
     default String region() {
         return "";
     }
 
-    /** Which of the five kinds it is. */
+    /** Returns the class that sets the message's priority. */
     default CacheMessageClass kind() {
         return CacheMessageClass.COORDINATION;
     }
 
     /**
-     * Entries are not valid any more.
+     * An invalidation.
      *
-     * @param sequence the number of the message among those of its sender in the region; 0 for one
-     *     of a sender that does not have the region and does not count
-     * @param by how the entries are named: KEY, PATTERN, TAG or DEPENDENCY
+     * @param sequence the sender's message number in the region; 0 if it does not have the region
+     * @param by the selector: KEY, PATTERN, TAG or DEPENDENCY
      */
     record Invalidate(String region, long sequence, String by, String value)
             implements PeerMessage {
@@ -35,27 +34,27 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * A key was written.
+     * A replicated write.
      *
-     * @param known what the writer holds of the region
+     * @param known the writer's progress in the region
      */
     record Write(String region, WriteRecord record, VectorClock known) implements PeerMessage {}
 
     /**
-     * Entries of a replicated region are not valid any more. What the sender had it took out, and
-     * told each; this is for what others have beyond that.
+     * An invalidation in a replicated region. The sender replicates the removal of its own entries
+     * one by one; the sweep covers entries that only other nodes have.
      */
     record Sweep(String region, long sequence, String by, String value) implements PeerMessage {}
 
-    /** Asks for the sweeps that come after those that the sender has carried out. */
+    /** A request for the sweeps after sequence number {@code held}. */
     record Missed(String region, long held) implements PeerMessage {}
 
     /**
-     * How far the sender is.
+     * A summary of the sender's progress.
      *
-     * @param sent how many invalidations it told, by region
-     * @param held what it holds of the replicated regions, by region
-     * @param fingerprints the fingerprints of the replicated regions, by region
+     * @param sent the number of invalidations sent, by region
+     * @param held the progress of each replicated region
+     * @param fingerprints the fingerprint of each replicated region
      */
     record Digest(
             Map<String, Long> sent, Map<String, VectorClock> held, Map<String, Long> fingerprints)
@@ -73,25 +72,23 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * Asks for what is missing.
+     * A request for missing writes.
      *
-     * @param round which question of the asker it is
-     * @param held what the asker holds
-     * @param fingerprints the fingerprints of the asker, if it doubts that they are right: then it
-     *     also gets all of the parts in which they differ
+     * @param round the number of the request
+     * @param held the requester's progress
+     * @param fingerprints the requester's fingerprints, if it also wants every part that differs
      */
     record Ask(String region, long round, VectorClock held, RegionFingerprints fingerprints)
             implements PeerMessage {}
 
     /**
-     * Answers {@link Ask}, in several parts if it is much.
+     * The reply to {@link Ask}, or one part of a large reply.
      *
-     * @param held what the sender holds
-     * @param left the last write of each node that left the sender by itself and is forgotten there
-     * @param complete the mask of the parts of the keys, by {@link RegionFingerprints}, of which it
-     *     is everything that is live, so that whatever the sender knew of and is not among it is
-     *     gone
-     * @param part which part it is, from 0
+     * @param held the sender's progress
+     * @param left each node's latest write that the sender evicted or expired and then forgot
+     * @param complete the mask of the {@link RegionFingerprints} parts that are sent in full; in
+     *     these parts, a write that the sender has seen and does not list is gone
+     * @param part the index of this message in the reply, from 0
      */
     record State(
             String region,
@@ -113,21 +110,21 @@ public sealed interface PeerMessage {
     record Remove(String region) implements PeerMessage {}
 
     /**
-     * Asks how many entries there are and what they are.
+     * A consistency check.
      *
-     * @param fingerprints the fingerprints of the asker
-     * @param repair whether the one who is asked is to ask the asker for what differs
+     * @param fingerprints the requester's fingerprints
+     * @param repair whether the receiver should ask the requester for the parts that differ
      */
     record Check(String region, long round, RegionFingerprints fingerprints, boolean repair)
             implements PeerMessage {}
 
     /**
-     * Answers {@link Check}.
+     * The reply to {@link Check}.
      *
-     * @param entries how many there are
-     * @param fingerprints the fingerprints of the sender
-     * @param lines the entries of the parts in which the fingerprints differ
-     * @param cut whether there are more than could be sent
+     * @param entries the sender's number of entries
+     * @param fingerprints the sender's fingerprints
+     * @param lines the entries of the parts whose fingerprints differ
+     * @param cut whether the list was truncated
      */
     record Checked(
             String region,
@@ -142,7 +139,7 @@ public sealed interface PeerMessage {
             lines = List.copyOf(lines);
         }
 
-        /** Of somebody who does not have the region. */
+        /** Returns the reply of a node that does not have the region. */
         public static Checked nothing(String region, long round) {
             return new Checked(
                     region,
@@ -155,6 +152,6 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** An entry and its print. */
+    /** A key and the fingerprint of its entry. */
     record Line(String key, long fingerprint) {}
 }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Coordination as payloads. Values travel byte for byte; how long something still lives travels as
- * a time left, because the clocks of two nodes are never compared.
+ * Binary encoding of peer messages. Values are copied byte for byte. Deadlines are sent as
+ * remaining time, because the monotonic clocks of two nodes cannot be compared.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -45,7 +45,9 @@ public final class PeerMessageCodec {
     private PeerMessageCodec() {}
 
     /**
-     * @param now the time of the clock to which deadlines belong, in nanoseconds
+     * Encodes a message.
+     *
+     * @param now the monotonic clock in nanoseconds
      */
     public static Payload write(PeerMessage message, long now) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
@@ -108,7 +110,9 @@ public final class PeerMessageCodec {
     }
 
     /**
-     * @throws MpregException {@link ErrorCode#PROTOCOL} if it is no such payload
+     * Decodes a message.
+     *
+     * @throws MpregException {@link ErrorCode#PROTOCOL} if the payload is malformed
      */
     public static PeerMessage read(Payload payload, long now) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload.bytes()))) {

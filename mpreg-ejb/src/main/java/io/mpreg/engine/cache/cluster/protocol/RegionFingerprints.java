@@ -6,25 +6,25 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fingerprints of the entries of a region, one for each of {@value #PARTS} parts into which the
- * keys fall. Two nodes have the same wherever they have the same entries.
+ * The fingerprints of a region, whose keys are hashed into {@value #PARTS} parts. Two nodes with
+ * the same entries in a part have the same fingerprint for it.
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param sums the sum of the prints of the entries of each part; empty if nobody knows them
+ * @param sums the sum of the entry fingerprints in each part; empty if unknown
  */
 public record RegionFingerprints(List<Long> sums) {
 
-    /** Into how many parts keys fall: as many as a mask has bits. */
+    /** The number of parts: one for each bit of a mask. */
     public static final int PARTS = Long.SIZE;
 
     /** The mask of all parts. */
     public static final long ALL = -1;
 
-    /** Of somebody who does not say. */
+    /** The placeholder for a node that sends no fingerprints. */
     public static final RegionFingerprints UNKNOWN = new RegionFingerprints(List.of());
 
-    /** Of a region without entries. */
+    /** The fingerprints of an empty region. */
     public static final RegionFingerprints NOTHING = of(new long[PARTS]);
 
     public RegionFingerprints {
@@ -35,37 +35,36 @@ public record RegionFingerprints(List<Long> sums) {
         sums = List.copyOf(sums);
     }
 
-    /** The same numbers. */
     public static RegionFingerprints of(long[] sums) {
         List<Long> all = new ArrayList<>(sums.length);
         Arrays.stream(sums).forEach(all::add);
         return new RegionFingerprints(all);
     }
 
-    /** The part of a key. */
+    /** Returns the part of a key. */
     public static int part(String key) {
         return mixed(key.hashCode()) & PARTS - 1;
     }
 
-    /** Whether a key is in one of the parts of a mask. */
+    /** Returns whether a key is in one of the parts of a mask. */
     public static boolean within(long mask, String key) {
         return (mask & 1L << part(key)) != 0;
     }
 
-    /** The print of an entry of which the write is known; never 0. */
+    /** Returns the fingerprint of an entry from its write stamp; never 0. */
     public static long of(String key, WriteStamp stamp) {
         return fingerprint(
                 31L * key.hashCode() + stamp.owner().hashCode() ^ stamp.sequence() << 32);
     }
 
-    /** The print of an entry by its value; never 0. */
+    /** Returns the fingerprint of an entry from its value; never 0. */
     public static long of(String key, Payload value) {
         return fingerprint(31L * key.hashCode() + value.contentType().hashCode())
                         + fingerprint(Arrays.hashCode(value.bytes()))
                 | 1;
     }
 
-    /** One for all. */
+    /** Returns one fingerprint for all parts. */
     public long whole() {
         long whole = 0;
         for (long sum : sums) {
@@ -74,7 +73,7 @@ public record RegionFingerprints(List<Long> sums) {
         return whole;
     }
 
-    /** The mask of the parts in which others' prints are not the same; 0 if either is unknown. */
+    /** Returns the mask of the parts that differ, or 0 if either side is unknown. */
     public long differing(RegionFingerprints others) {
         long mask = 0;
         for (int part = 0; part < Math.min(sums.size(), others.sums.size()); part++) {

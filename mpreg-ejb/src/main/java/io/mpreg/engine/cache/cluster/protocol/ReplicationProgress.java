@@ -9,14 +9,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How far a region has got with the writes of every node: which it holds without a gap, and whether
- * some are missing.
- *
- * <p><b>Not</b> safe for use by several threads.
+ * Tracks each node's write sequence in a region: the writes held without a gap, and the missing
+ * ones. Not thread-safe.
  */
 public final class ReplicationProgress {
 
-    /** How many writes after a gap are remembered; more are asked for again. */
+    /** The limit of writes remembered after a gap. Further writes are requested again. */
     private static final int MAX_AHEAD = 4096;
 
     private final Map<String, Track> tracks = new HashMap<>();
@@ -40,10 +38,9 @@ public final class ReplicationProgress {
     }
 
     /**
-     * Learns that a write of a node comes.
+     * Checks the sequence number of an incoming write.
      *
-     * @return whether writes before it are missing that nobody knew to be missing; nothing of that
-     *     node counts as held then
+     * @return whether it reveals a new gap; if so, no write of that node counts as held
      */
     public boolean detectGap(String owner, long sequence) {
         Track track = track(owner);
@@ -55,13 +52,13 @@ public final class ReplicationProgress {
         return gap;
     }
 
-    /** Whether a write of a node was here already. */
+    /** Returns whether a write was received before. */
     public boolean had(String owner, long sequence) {
         Track track = track(owner);
         return sequence <= track.held || track.ahead.contains(sequence);
     }
 
-    /** Learns that a write of a node is here. */
+    /** Records that a write was applied. */
     public void arrived(String owner, long sequence) {
         Track track = track(owner);
         track.highest = Math.max(track.highest, sequence);
@@ -72,23 +69,23 @@ public final class ReplicationProgress {
     }
 
     /**
-     * Learns from a node itself how many writes of it there are.
+     * Records the sequence number that a node reports for itself.
      *
-     * @return whether some are missing that nobody knew to be missing
+     * @return whether it reveals a new gap
      */
     public boolean heard(String owner, long sequence) {
         return detectGap(owner, sequence + 1);
     }
 
-    /** Learns from somebody else how many writes of a node there are; they may be on their way. */
+    /** Records a node's sequence number as a third node reports it. The writes may be in flight. */
     public void reportedByOther(String owner, long sequence) {
         Track track = track(owner);
         track.reported = Math.max(track.reported, sequence);
     }
 
     /**
-     * The nodes of which writes should have come since the last time this was asked; nothing of
-     * them counts as held any more.
+     * Returns the nodes whose reported writes have not arrived since the previous call. None of
+     * their writes counts as held afterwards.
      */
     public List<String> overdue() {
         List<String> overdue = new ArrayList<>();
@@ -104,41 +101,41 @@ public final class ReplicationProgress {
         return overdue;
     }
 
-    /** Counts everything of a node up to a write as here. */
+    /** Marks a node's writes up to a sequence number as held. */
     public void holds(String owner, long sequence) {
         Track track = track(owner);
         track.held = Math.max(track.held, sequence);
         track.catchUp();
     }
 
-    /** Whether writes are missing that are known to be. */
+    /** Returns whether any known write is missing. */
     public boolean incomplete() {
         return tracks.values().stream().anyMatch(track -> track.held < track.highest);
     }
 
-    /** What is here without a gap. */
+    /** Returns the sequence number reached without a gap for each node. */
     public VectorClock held() {
         Map<String, Long> held = new HashMap<>();
         tracks.forEach((owner, track) -> held.put(owner, track.held));
         return new VectorClock(held);
     }
 
-    /** Whether something is here that somebody lacks who holds that much. */
+    /** Returns whether this node holds a write beyond the given progress. */
     public boolean ahead(VectorClock held) {
         return tracks.entrySet().stream()
                 .anyMatch(track -> track.getValue().held > held.of(track.getKey()));
     }
 
-    /** Begins to ask for what is missing. */
+    /** Starts a request for missing writes and returns its round number. */
     public long ask() {
         return ++round;
     }
 
     /**
-     * Learns that everything came that was asked for.
+     * Records a complete reply.
      *
-     * @param asked the number of the question
-     * @param held what the one who answers holds
+     * @param asked the round number of the request
+     * @param held the progress of the replying node
      */
     public void answered(long asked, VectorClock held) {
         if (awaits(asked)) {
@@ -146,7 +143,7 @@ public final class ReplicationProgress {
         }
     }
 
-    /** Whether an answer counts. */
+    /** Returns whether a reply to this round is still valid. */
     public boolean awaits(long asked) {
         return asked >= firstValidRound && asked <= round;
     }
@@ -154,7 +151,7 @@ public final class ReplicationProgress {
     private void lose(Track track) {
         track.held = 0;
         track.ahead.clear();
-        // An answer on its way was made for somebody who still had what is dropped now.
+        // Replies in flight assume that this node still has the writes it now drops.
         firstValidRound = ++round;
     }
 

@@ -8,17 +8,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /*
- * Dotted version vectors (Preguiça et al., 2012): the writes of a key of which none knew of another.
- * The set depends on which writes are known and not on the order in which they came, and so does
- * the winner, which is why all nodes come to the same value. To keep only the winner of two would
- * not do: of three writes, two in a row and one beside them, the order of arrival would decide.
+ * Dotted version vectors (Preguiça et al., 2012). The set and its winner depend on the writes received, not on their order, so all nodes reach the same value. Keeping only the winner would fail: with two successive writes and a third concurrent one, the order of arrival would decide.
  */
 /**
- * The writes of a key of which none knew of another; mostly one.
+ * The concurrent writes of a key; usually just one.
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param records at least one
+ * @param records at least one write
  */
 public record Siblings(List<WriteRecord> records) {
 
@@ -30,7 +27,7 @@ public record Siblings(List<WriteRecord> records) {
         return new Siblings(List.of(record));
     }
 
-    /** The same with one more write; the same object if nothing is new about it. */
+    /** Merges a write; returns this instance if the write adds nothing. */
     public Siblings merge(WriteRecord record) {
         List<WriteRecord> kept = new ArrayList<>(records.size() + 1);
         for (WriteRecord known : records) {
@@ -51,12 +48,11 @@ public record Siblings(List<WriteRecord> records) {
         return new Siblings(kept);
     }
 
-    /** The same with some of its writes known otherwise. */
+    /** Returns a copy with a function applied to each write. */
     public Siblings map(UnaryOperator<WriteRecord> change) {
         return new Siblings(records.stream().map(change).toList());
     }
 
-    /** The write that counts. */
     public WriteRecord winner(ConflictResolver resolver) {
         Comparator<WriteStamp> order =
                 resolver == ConflictResolver.HIGHEST_QUALITY
@@ -71,12 +67,12 @@ public record Siblings(List<WriteRecord> records) {
         return winner;
     }
 
-    /** Whether writers did not know of each other and at least one value is at stake. */
+    /** Returns whether there are concurrent writes and at least one of them has a value. */
     public boolean conflict() {
         return records.size() > 1 && records.stream().anyMatch(WriteRecord::isLive);
     }
 
-    /** What a writer knows who sees all of these. */
+    /** Returns the merged vector clock of all writes. */
     public VectorClock clock() {
         VectorClock clock = VectorClock.ZERO;
         for (WriteRecord record : records) {
@@ -85,7 +81,7 @@ public record Siblings(List<WriteRecord> records) {
         return clock;
     }
 
-    /** When the latest of these was written. */
+    /** Returns the time of the latest write. */
     public long millis() {
         return records.stream().mapToLong(record -> record.stamp().millis()).max().orElse(0);
     }

@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The sweeps that this node told of a region, as far back as it remembers, and how far it has heard
- * those of others.
- *
- * <p><b>Not</b> safe for use by several threads.
+ * The latest sweeps that this node sent for a region, and its progress through the sweeps of its
+ * peers. Not thread-safe.
  */
 public final class SweepLog {
 
@@ -34,12 +32,12 @@ public final class SweepLog {
         this.region = region;
     }
 
-    /** How many this node told. */
+    /** Returns the number of sweeps sent. */
     public long count() {
         return count;
     }
 
-    /** Notes one more that this node tells. */
+    /** Creates and records the next sweep. */
     public PeerMessage.Sweep append(String by, String value) {
         PeerMessage.Sweep sweep = new PeerMessage.Sweep(region, ++count, by, value);
         sent.add(sweep);
@@ -49,7 +47,7 @@ public final class SweepLog {
         return sweep;
     }
 
-    /** What somebody missed who heard that many; everything, if that is too long ago. */
+    /** Returns the sweeps after a sequence number. */
     public List<PeerMessage.Sweep> after(long held) {
         if (held >= count) {
             return List.of();
@@ -57,7 +55,7 @@ public final class SweepLog {
         List<PeerMessage.Sweep> missed = new ArrayList<>();
         long first = sent.isEmpty() ? count + 1 : sent.peek().sequence();
         if (held < first - 1) {
-            // One that sweeps everything stands for all that are not remembered.
+            // One sweep of all keys replaces the sweeps that are no longer retained.
             missed.add(new PeerMessage.Sweep(region, first - 1, "PATTERN", "#"));
         }
         for (PeerMessage.Sweep sweep : sent) {
@@ -68,12 +66,12 @@ public final class SweepLog {
         return missed;
     }
 
-    /** Learns that a sweep of another node was carried out here. */
+    /** Records that a peer's sweep was applied. */
     public void arrived(PeerMessage.Sweep sweep, String from) {
         Heard known = of(from, sweep.sequence() - 1);
         known.highest = Math.max(known.highest, sweep.sequence());
         if (sweep.by().equals("PATTERN") && sweep.value().equals("#")) {
-            // Nothing that came before it is left to be swept.
+            // A sweep of all keys makes the earlier ones unnecessary.
             known.held = Math.max(known.held, sweep.sequence());
         } else if (sweep.sequence() > known.held) {
             known.ahead.add(sweep.sequence());
@@ -84,25 +82,25 @@ public final class SweepLog {
         known.ahead.removeIf(sequence -> sequence <= known.held);
     }
 
-    /** Learns how many another node told. */
+    /** Records the number of sweeps that a peer has sent. */
     public void heard(String from, long sent) {
         Heard known = of(from, sent);
         known.highest = Math.max(known.highest, sent);
     }
 
-    /** Whether some of a node are missing. */
+    /** Returns whether sweeps of a peer are missing. */
     public boolean misses(String from) {
         Heard known = heard.get(from);
         return known != null && known.held < known.highest;
     }
 
-    /** How many of a node were carried out here without a gap. */
+    /** Returns the number of a peer's sweeps applied without a gap. */
     public long held(String from) {
         Heard known = heard.get(from);
         return known == null ? 0 : known.held;
     }
 
-    /** Of a node that was never heard of before, nothing is missing: it had nothing to do here. */
+    /** Returns a peer's progress. Sweeps from before the first contact do not count as missing. */
     private Heard of(String from, long before) {
         return heard.computeIfAbsent(
                 from,

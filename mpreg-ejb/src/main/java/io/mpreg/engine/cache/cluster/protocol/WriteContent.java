@@ -3,10 +3,5 @@ package io.mpreg.engine.cache.cluster.protocol;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.store.EntryAttributes;
 
-/**
- * What was written.
- *
- * @param value the value
- * @param attributes how it is kept
- */
+/** The value and attributes of a replicated write. */
 public record WriteContent(Payload value, EntryAttributes attributes) {}

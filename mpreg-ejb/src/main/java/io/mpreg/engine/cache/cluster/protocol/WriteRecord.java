@@ -4,23 +4,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a key was written, or taken away, by somebody.
+ * A replicated write or removal of a key.
  *
- * @param key the key
- * @param stamp the write
- * @param state what is known of it
- * @param content what was written; there if and only if it is live
+ * @param content present if and only if the state is LIVE
  */
 public record WriteRecord(
         String key, WriteStamp stamp, State state, @Nullable WriteContent content) {
 
-    /** What is known of a write. */
+    /** The local state of a write. */
     public enum State {
-        /** It is here. */
+        /** This node has the content. */
         LIVE,
-        /** It took the entry away. */
+        /** The write removed the entry. */
         GONE,
-        /** It is not here any more, although it may be at others: it made room or its time came. */
+        /** The content was evicted or expired here; peers may still have it. */
         EVICTED
     }
 
@@ -44,7 +41,7 @@ public record WriteRecord(
         return state == State.LIVE;
     }
 
-    /** The same write, of which only the stamp is left. */
+    /** Returns this write without its content. */
     public WriteRecord evicted() {
         return new WriteRecord(key, stamp, State.EVICTED, null);
     }

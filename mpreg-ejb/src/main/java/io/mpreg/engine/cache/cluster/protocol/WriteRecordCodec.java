@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Facts and clocks as bytes. */
+/** Binary encoding of write records and vector clocks. */
 final class WriteRecordCodec {
 
     private WriteRecordCodec() {}

@@ -4,34 +4,33 @@ import io.mpreg.engine.time.VectorClock;
 import java.util.Comparator;
 
 /**
- * Which write of which node something is, and what the writer knew.
+ * The identity and causal history of a write.
  *
- * @param owner the node that wrote it, by the id of its start
- * @param sequence the number of the write among all of that node in the region, from 1
- * @param clock what the writer knew of the key, this write included
- * @param millis when it was written by the writer's clock, later than all that the writer knew of
- *     the key
- * @param quality how good the writer thinks the value is
+ * @param owner the writer's id, which changes with each start
+ * @param sequence the writer's sequence number in the region, from 1
+ * @param clock the writes of the key that the writer had seen, including this one
+ * @param millis the writer's wall-clock time, later than all those earlier writes
+ * @param quality the quality that the writer gave the value
  */
 public record WriteStamp(
         String owner, long sequence, VectorClock clock, long millis, double quality) {
 
-    /** The last writer is the greatest; no two writes are equal. */
+    /** Orders by time. No two writes compare equal. */
     public static final Comparator<WriteStamp> BY_TIME =
             Comparator.comparingLong(WriteStamp::millis)
                     .thenComparing(WriteStamp::owner)
                     .thenComparingLong(WriteStamp::sequence);
 
-    /** The best is the greatest, and among equals the last. */
+    /** Orders by quality, then by time. */
     public static final Comparator<WriteStamp> BY_QUALITY =
             Comparator.comparingDouble(WriteStamp::quality).thenComparing(BY_TIME);
 
-    /** Whether it is the same write. */
+    /** Returns whether both stamps identify the same write. */
     public boolean same(WriteStamp other) {
         return sequence == other.sequence && owner.equals(other.owner);
     }
 
-    /** Whether the writer knew of the other write. */
+    /** Returns whether the writer knew of the other write. */
     public boolean knows(WriteStamp other) {
         return clock.of(other.owner) >= other.sequence;
     }
