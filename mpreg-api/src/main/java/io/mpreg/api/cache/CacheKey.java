@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CacheKey {
 
-    private static final int LONGEST = 512;
+    private static final int MAX_LENGTH = 512;
     private static final String PLAIN = "_-:/@+=";
 
     private CacheKey() {}
@@ -74,7 +74,7 @@ public final class CacheKey {
 
     /** Returns the key itself, or a digest of it if it is too long. */
     public static String bounded(String key) {
-        if (key.length() <= LONGEST) {
+        if (key.length() <= MAX_LENGTH) {
             return key;
         }
         try {

@@ -5,6 +5,7 @@ import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ record TypedCache<K, V>(CacheClient region, Type type) implements MpregCache<K, 
             WarmOptions options) {
         Map<String, K> byText = new LinkedHashMap<>();
         keys.forEach(key -> byText.put(text(key), key));
-        CacheLoader<Object> loading = text -> loader.load(byText.get(text));
+        CacheLoader<Object> loading = text -> loader.load(Objects.requireNonNull(byText.get(text)));
         return region.<Object>warm(byText.keySet(), (Class) Value.class, loading, options);
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public record WarmOptions(
         int parallelism, PutOptions put, Consumer<WarmUp> progress, Optional<Executor> executor) {
 
-    private static final int MOST = 1000;
+    private static final int MAX_PARALLELISM = 1000;
 
     /** Four concurrent loads with the default put options. */
     public static final WarmOptions DEFAULT =
@@ -31,9 +31,10 @@ public record WarmOptions(
      * @throws MpregRequestException if the parallelism is out of range
      */
     public WarmOptions {
-        if (parallelism < 1 || parallelism > MOST) {
+        if (parallelism < 1 || parallelism > MAX_PARALLELISM) {
             throw MpregRequestException.field(
-                    "parallelism", "it must be from 1 to " + MOST + ", was " + parallelism);
+                    "parallelism",
+                    "it must be from 1 to " + MAX_PARALLELISM + ", was " + parallelism);
         }
         Objects.requireNonNull(put, "put");
         Objects.requireNonNull(progress, "progress");

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Warming<T> {
 
     /** The errors that fail one key rather than the whole warm-up. */
-    private static final Set<ErrorCode> OF_A_KEY =
+    private static final Set<ErrorCode> KEY_ERRORS =
             EnumSet.of(
                     ErrorCode.EXECUTION_FAILED,
                     ErrorCode.BAD_REQUEST,
@@ -45,7 +45,7 @@ final class Warming<T> {
     private final int keys;
     private int loaded;
     private int present;
-    private int lanes;
+    private int workers;
 
     Warming(
             CacheClient region,
@@ -65,13 +65,13 @@ final class Warming<T> {
         Executor executor = options.executor().orElse(Runnable::run);
         int wanted = Math.min(options.parallelism(), keys);
         synchronized (this) {
-            lanes = wanted + 1;
+            workers = wanted + 1;
         }
-        for (int lane = 0; lane < wanted; lane++) {
+        for (int worker = 0; worker < wanted; worker++) {
             try {
-                executor.execute(this::lane);
+                executor.execute(this::worker);
             } catch (RejectedExecutionException e) {
-                refused(e, wanted - lane);
+                refused(e, wanted - worker);
                 break;
             }
         }
@@ -81,18 +81,18 @@ final class Warming<T> {
 
     /** Continues with fewer workers, or fails if there is none. */
     private synchronized void refused(RejectedExecutionException why, int missing) {
-        lanes -= missing;
-        if (lanes == 1 && !open.isEmpty()) {
+        workers -= missing;
+        if (workers == 1 && !open.isEmpty()) {
             fail(
                     MpregException.of(
                             ErrorCode.UNAVAILABLE,
-                            "no thread takes the loader of region '" + region.region() + "'",
+                            "the executor refused the loader of region '" + region.region() + "'",
                             Map.of(),
                             why));
         }
     }
 
-    private void lane() {
+    private void worker() {
         Object before = Correlation.enter(correlation);
         try {
             String key;
@@ -112,8 +112,8 @@ final class Warming<T> {
     private void leave() {
         WarmUp end;
         synchronized (this) {
-            lanes--;
-            if (lanes > 0) {
+            workers--;
+            if (workers > 0) {
                 return;
             }
             end = state();
@@ -136,7 +136,7 @@ final class Warming<T> {
                         options.put());
             }
         } catch (MpregException e) {
-            if (!OF_A_KEY.contains(e.code())) {
+            if (!KEY_ERRORS.contains(e.code())) {
                 fail(e);
                 return;
             }
@@ -162,7 +162,7 @@ final class Warming<T> {
             fail(
                     MpregException.of(
                             ErrorCode.EXECUTION_FAILED,
-                            "the listener to the progress failed: " + e,
+                            "the progress listener failed: " + e,
                             Map.of("key", key),
                             e));
         }

@@ -30,6 +30,7 @@ public interface ApplicationCodec extends ValueCodec, AutoCloseable {
         }
 
         @Override
+        @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument determines T
         public <T> @Nullable T decode(Payload payload, Type type) {
             return codec.decode(payload, type);
         }

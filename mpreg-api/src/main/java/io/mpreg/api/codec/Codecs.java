@@ -43,8 +43,10 @@ public final class Codecs {
             thread.setContextClassLoader(application);
             Class.forName(JSONB_API, false, Codecs.class.getClassLoader());
             return Optional.of(
-                    (ApplicationCodec)
-                            Class.forName(JSONB_CODEC).getDeclaredConstructor().newInstance());
+                    Class.forName(JSONB_CODEC)
+                            .asSubclass(ApplicationCodec.class)
+                            .getDeclaredConstructor()
+                            .newInstance());
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             // The JSON-B API or its provider is missing, so the plain codec is used.
             System.getLogger(Codecs.class.getName())

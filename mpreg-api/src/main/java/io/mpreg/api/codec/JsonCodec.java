@@ -58,7 +58,10 @@ public abstract class JsonCodec implements ValueCodec {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the caller asked for this type
+    @SuppressWarnings({
+        "unchecked",
+        "TypeParameterUnusedInFormals"
+    }) // the caller asked for this type
     public final <T> @Nullable T decode(Payload payload, Type type) {
         if (type == Payload.class) {
             return (T) payload;
@@ -74,7 +77,13 @@ public abstract class JsonCodec implements ValueCodec {
         }
         byte[] utf8 = payload.bytes();
         if (isNull(utf8)) {
-            return type instanceof Class<?> c && c.isPrimitive() ? refuse(type) : null;
+            if (type instanceof Class<?> c && c.isPrimitive()) {
+                throw unreadable(
+                        type,
+                        Payload.NULL.bytes(),
+                        new JsonException("null is not a valid " + c.getName()));
+            }
+            return null;
         }
         if (type == Object.class) {
             return (T) tree(utf8, type);
@@ -124,11 +133,6 @@ public abstract class JsonCodec implements ValueCodec {
     private static String reason(Throwable cause) {
         String message = cause.getMessage();
         return message == null ? cause.getClass().getName() : message;
-    }
-
-    private static <T> T refuse(Type type) {
-        throw unreadable(
-                type, Payload.NULL.bytes(), new JsonException("null is no value of that type"));
     }
 
     private static Object foreign(Payload payload, Type type) {

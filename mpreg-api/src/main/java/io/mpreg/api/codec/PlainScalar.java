@@ -81,7 +81,7 @@ final class PlainScalar {
             return text(text, type);
         }
         throw new JsonException(
-                type.getName() + " does not fit; the plain codec knows JDK values and records");
+                type.getName() + " does not fit; the plain codec supports JDK values and records");
     }
 
     private static Object text(String text, Class<?> type) {
@@ -95,8 +95,8 @@ final class PlainScalar {
                     return constant;
                 }
             }
-            throw new JsonException("'" + text + "' is none of " + type.getName());
+            throw new JsonException("'" + text + "' is not a constant of " + type.getName());
         }
-        throw new JsonException("text is no " + type.getName());
+        throw new JsonException("text is not a valid " + type.getName());
     }
 }

@@ -121,7 +121,7 @@ final class PlainTree {
 
     private static String key(@Nullable Object key) {
         Object tree = of(key, 0);
-        if (tree instanceof Map || tree instanceof List) {
+        if (key != null && (tree instanceof Map || tree instanceof List)) {
             throw new JsonException("a map has a key of " + key.getClass().getName());
         }
         return String.valueOf(tree);

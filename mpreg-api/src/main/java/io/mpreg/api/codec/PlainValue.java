@@ -78,11 +78,11 @@ final class PlainValue {
         }
         if (tree == null) {
             if (type.isPrimitive()) {
-                throw new JsonException("null is no " + type.getName());
+                throw new JsonException("null is not a valid " + type.getName());
             }
             return PlainScalar.absent(type);
         }
-        if (type == Object.class || type.isInstance(tree) && !(tree instanceof Collection)) {
+        if (type == Object.class || (type.isInstance(tree) && !(tree instanceof Collection))) {
             return tree;
         }
         if (type.isArray()) {

@@ -22,5 +22,6 @@ public interface ValueCodec {
     Payload encode(@Nullable Object value);
 
     /** Decodes a payload; JSON null becomes null. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument determines T
     <T> @Nullable T decode(Payload payload, Type type);
 }

@@ -13,6 +13,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -160,7 +161,10 @@ class CodecTest {
     void anythingIsTextToWhoAsksForText(ValueCodec codec) {
         assertThat(codec.<String>decode(Payload.json("{\"a\":1}"), String.class))
                 .isEqualTo("{\"a\":1}");
-        assertThat(codec.<String>decode(new Payload("text/csv", "a,b".getBytes()), String.class))
+        assertThat(
+                        codec.<String>decode(
+                                new Payload("text/csv", "a,b".getBytes(StandardCharsets.UTF_8)),
+                                String.class))
                 .isEqualTo("a,b");
     }
 

@@ -33,6 +33,7 @@ public final class CacheClients {
      *
      * @throws io.mpreg.api.MpregRequestException if the name is not valid
      */
+    @SuppressWarnings("ReferenceEquality") // a shortcut: an equal instance takes the general path
     public CacheClient region(String name) {
         RegionClient latest = last;
         // Callers usually pass the same string constant.

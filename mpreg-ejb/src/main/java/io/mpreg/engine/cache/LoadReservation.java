@@ -11,23 +11,23 @@ import io.mpreg.engine.cache.operation.InvalidationCascade;
  */
 public final class LoadReservation implements AutoCloseable {
 
-    private final EntryLoader.ReservedLoad place;
+    private final EntryLoader.ReservedLoad load;
     private final InvalidationCascade cascade;
 
-    LoadReservation(EntryLoader.ReservedLoad place, InvalidationCascade cascade) {
-        this.place = place;
+    LoadReservation(EntryLoader.ReservedLoad load, InvalidationCascade cascade) {
+        this.load = load;
         this.cascade = cascade;
     }
 
     /** Stores the value, unless the key was written or invalidated meanwhile. */
     public void keep(Payload value) {
-        place.keep(value, place.options());
+        load.keep(value, load.options());
         cascade.processEvictions();
     }
 
     /** Releases the reservation; has no effect after {@link #keep}. */
     @Override
     public void close() {
-        place.abandon();
+        load.abandon();
     }
 }

@@ -126,7 +126,7 @@ class CacheModelTest {
                     assertThat(region.scan("#", 100, Optional.empty()).keys())
                             .as(at)
                             .isEqualTo(keys);
-                    assertThat(region.stats().size()).as(at).isLessThanOrEqualTo(16);
+                    assertThat(region.stats().size()).as(at).isEqualTo(model.size());
                 }
                 default -> {
                     assertThat(region.contains(key)).as(at).isEqualTo(kept != null);

@@ -16,7 +16,7 @@ public final class JsonTreeTestCodec implements ValueCodec {
     }
 
     @Override
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public <T> T decode(Payload payload, Type type) {
         if (type == Payload.class) {
             return (T) payload;

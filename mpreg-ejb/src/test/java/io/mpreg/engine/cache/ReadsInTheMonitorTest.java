@@ -74,7 +74,7 @@ class ReadsInTheMonitorTest {
     }
 
     @Test
-    void ofReadsWithoutOneAllAreCountedAndOneInSomeIsRemembered() {
+    void uncorrelatedReadsAreCountedAndSampled() {
         NodeMonitor monitor = monitor(MonitorSettings.defaults());
         try (CacheEngine engine = engine(monitor)) {
             CacheClient client = engine.client(context(), "r");
@@ -96,7 +96,7 @@ class ReadsInTheMonitorTest {
     }
 
     @Test
-    void whoIsNotWatchedIsNotCounted() {
+    void nothingIsCountedWithMonitoringOff() {
         NodeMonitor monitor =
                 monitor(MonitorSettings.defaults().level(MpregSystem.CACHE, MonitorLevel.OFF));
         try (CacheEngine engine = engine(monitor)) {

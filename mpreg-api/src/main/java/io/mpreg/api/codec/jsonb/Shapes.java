@@ -147,7 +147,7 @@ final class Shapes {
         public @Nullable String scalar(@Nullable Object value) {
             if (value == null) {
                 if (type.isPrimitive()) {
-                    throw new JsonException("null is no " + type.getName());
+                    throw new JsonException("null is not a valid " + type.getName());
                 }
                 return null;
             }

@@ -47,7 +47,7 @@ final class PeerFetcher {
             result.completeExceptionally(
                     MpregException.of(
                             ErrorCode.TIMED_OUT,
-                            "no other node gave what it has of region '"
+                            "no peer sent region '"
                                     + region.name()
                                     + "' within "
                                     + timeout.toMillis()

@@ -53,6 +53,7 @@ final class Replica {
      * @param known the sender's progress
      * @return whether the write was new to this node
      */
+    @SuppressWarnings("ReferenceEquality") // merge keeps the instances that did not change
     boolean apply(WriteRecord record, VectorClock known) {
         KeyRef id = new KeyRef(region.name(), record.key());
         KeyState after;
@@ -69,7 +70,9 @@ final class Replica {
             }
             WriteRecord winner = merged.winner(records.resolver());
             RegionEntry present = before == null ? null : before.visible();
-            if (present != null && before.siblings().winner(records.resolver()) == winner) {
+            if (before != null
+                    && present != null
+                    && before.siblings().winner(records.resolver()) == winner) {
                 after = new KeyState(merged, present);
             } else {
                 WriteContent content = winner.content();

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class StateTransfer {
 
-    private static final int PART_FACTS = 512;
+    private static final int PART_RECORDS = 512;
     private static final int PART_BYTES = 256 << 10;
 
     private static final int MAX_PARTIAL_REPLIES = 16;
@@ -106,8 +106,8 @@ final class StateTransfer {
     private static void add(List<List<WriteRecord>> packets, WriteRecord record, long[] bytes) {
         WriteContent content = record.content();
         List<WriteRecord> last = packets.get(packets.size() - 1);
-        long size = 200 + record.key().length() + (content == null ? 0 : content.value().size());
-        if (last.size() >= PART_FACTS || bytes[0] + size > PART_BYTES && !last.isEmpty()) {
+        long size = 200L + record.key().length() + (content == null ? 0 : content.value().size());
+        if (last.size() >= PART_RECORDS || (bytes[0] + size > PART_BYTES && !last.isEmpty())) {
             last = new ArrayList<>();
             packets.add(last);
             bytes[0] = 0;

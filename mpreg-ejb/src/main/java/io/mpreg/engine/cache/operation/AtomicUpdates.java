@@ -15,6 +15,7 @@ import io.mpreg.engine.cache.structure.StructureArguments;
 import io.mpreg.engine.cache.structure.StructureOutcome;
 import io.mpreg.engine.gate.ClientContext;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,7 @@ final class AtomicUpdates {
                     boolean inPlace = own != null && own.type() == type && fits(region, own, given);
                     MutableStructure live =
                             inPlace
-                                    ? own
+                                    ? Objects.requireNonNull(own)
                                     : new MutableStructure(
                                             type, before == null ? null : before.value());
                     StructureOutcome step = live.apply(operation, given);

@@ -196,7 +196,7 @@ public final class CacheEventPublisher {
     private Ulid writeId(RegionEntry entry) {
         long region = (long) Region.of(entry).name().hashCode() << Integer.SIZE;
         return new Ulid(
-                entry.createdMillis() << Short.SIZE | base.high() & 0xFFFF,
+                entry.createdMillis() << Short.SIZE | (base.high() & 0xFFFF),
                 base.low() + region + entry.version());
     }
 

@@ -12,29 +12,29 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 record ClientReservation(
-        EntryLoader.ReservedLoad place, InvalidationCascade cascade, ClientContext context)
+        EntryLoader.ReservedLoad load, InvalidationCascade cascade, ClientContext context)
         implements CacheReservation {
 
     @Override
     public String generation() {
-        return place.generation();
+        return load.generation();
     }
 
     @Override
     public boolean keep(@Nullable Object value) {
-        return keep(value, place.options());
+        return keep(value, load.options());
     }
 
     @Override
     public boolean keep(@Nullable Object value, PutOptions options) {
         CacheNames.options(options);
-        boolean kept = place.keep(context.encode(value), options) != null;
+        boolean kept = load.keep(context.encode(value), options) != null;
         cascade.processEvictions();
         return kept;
     }
 
     @Override
     public void close() {
-        place.abandon();
+        load.abandon();
     }
 }

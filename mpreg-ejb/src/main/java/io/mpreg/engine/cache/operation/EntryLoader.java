@@ -62,11 +62,12 @@ public final class EntryLoader {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // LOOK_AGAIN is a marker and equals a loaded null
     <T> @Nullable T load(Request<T> request) {
         Thread self = Thread.currentThread();
         while (true) {
-            InFlightLoad mine = new InFlightLoad(request.id(), request.options(), self);
-            InFlightLoad other = shared.loads().register(mine);
+            InFlightLoad own = new InFlightLoad(request.id(), request.options(), self);
+            InFlightLoad other = shared.loads().register(own);
             if (other != null) {
                 Payload value = join(other, self);
                 if (value == InFlightLoad.LOOK_AGAIN) {
@@ -74,9 +75,9 @@ public final class EntryLoader {
                 }
                 return request.context().codec().decode(value, request.type());
             }
-            RegionEntry present = present(mine, request.region());
+            RegionEntry present = present(own, request.region());
             return present == null
-                    ? loadAndStore(mine, request)
+                    ? loadAndStore(own, request)
                     : request.context().codec().decode(present.value(), request.type());
         }
     }
@@ -132,9 +133,9 @@ public final class EntryLoader {
     /** Registers a load that other callers can join; empty if the key has an entry or a load. */
     public Optional<ReservedLoad> reserve(
             Region region, String key, PutOptions options, ChangeCause cause) {
-        InFlightLoad mine = new InFlightLoad(new KeyRef(region.name(), key), options, null);
-        return shared.loads().register(mine) == null && present(mine, region) == null
-                ? Optional.of(new ReservedLoad(mine, region, options, cause, null))
+        InFlightLoad own = new InFlightLoad(new KeyRef(region.name(), key), options, null);
+        return shared.loads().register(own) == null && present(own, region) == null
+                ? Optional.of(new ReservedLoad(own, region, options, cause, null))
                 : Optional.empty();
     }
 
@@ -149,9 +150,9 @@ public final class EntryLoader {
             PutOptions options,
             ChangeCause cause,
             @Nullable RegionEntry old) {
-        InFlightLoad mine = new InFlightLoad(new KeyRef(region.name(), key), options, null);
-        shared.loads().registerDetached(mine, ulids.next().toString());
-        return new ReservedLoad(mine, region, options, cause, old);
+        InFlightLoad own = new InFlightLoad(new KeyRef(region.name(), key), options, null);
+        shared.loads().registerDetached(own, ulids.next().toString());
+        return new ReservedLoad(own, region, options, cause, old);
     }
 
     /** A load whose value the holder of a reservation supplies. */
@@ -208,7 +209,10 @@ public final class EntryLoader {
             shared.loads().unregister(load);
             if (load.result()
                             .completeExceptionally(
-                                    failed(load.id(), "whoever computed the value gave up", null))
+                                    failed(
+                                            load.id(),
+                                            "its reservation was closed without a value",
+                                            null))
                     && old != null) {
                 old.endRefresh();
             }
@@ -301,7 +305,8 @@ public final class EntryLoader {
     private static MpregException copyFailure(KeyRef id, @Nullable Throwable failure) {
         if (failure instanceof MpregException known) {
             Throwable cause = known.getCause() == null ? known : known.getCause();
-            return MpregException.of(known.code(), known.getMessage(), known.details(), cause);
+            return MpregException.of(
+                    known.code(), String.valueOf(known.getMessage()), known.details(), cause);
         }
         return failed(id, String.valueOf(failure), failure);
     }

@@ -86,7 +86,7 @@ public final class RegionClient implements CacheClient {
         // No check for a closed cache is needed here: it has no hot slots.
         Region region = correlated ? null : known;
         Payload hot = region == null ? null : region.readHot(key);
-        if (hot == null) {
+        if (region == null || hot == null) {
             RegionEntry entry = read(key);
             return entry == null ? Optional.empty() : Optional.of(value(entry.value()));
         }
@@ -104,7 +104,7 @@ public final class RegionClient implements CacheClient {
     public Optional<CacheEntry> entry(String key) {
         Region region = find(key);
         RegionEntry entry = region == null ? null : region.peek(key);
-        if (entry == null) {
+        if (region == null || entry == null) {
             return Optional.empty();
         }
         return Optional.of(
@@ -149,15 +149,15 @@ public final class RegionClient implements CacheClient {
                     Optional.of(value(entry.value())),
                     old ? Optional.of(reserve(key, options, entry)) : Optional.empty());
         }
-        CacheReservation place = reserve(key, options, null);
+        CacheReservation reservation = reserve(key, options, null);
         // The key may have been written between the miss and the reservation.
         RegionEntry present = obtain().peek(key);
         if (present != null) {
-            place.close();
+            reservation.close();
         }
         return new CacheLookup(
                 Optional.ofNullable(present).map(found -> value(found.value())),
-                present == null ? Optional.of(place) : Optional.empty());
+                present == null ? Optional.of(reservation) : Optional.empty());
     }
 
     private CacheReservation reserve(String key, PutOptions options, @Nullable RegionEntry old) {

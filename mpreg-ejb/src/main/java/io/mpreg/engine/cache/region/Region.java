@@ -241,6 +241,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     }
 
     /** Returns the attributes of an entry written now with these options. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut: an equal instance takes the general path
     public EntryAttributes attributes(PutOptions options) {
         EntryAttributes lasting =
                 options == PutOptions.NONE

@@ -112,7 +112,7 @@ final class RegionCapacity {
         while (dropped && left > 0) {
             dropped = false;
             for (RegionEntry entry : store.evictionCandidates(RECLAIM_BATCH)) {
-                if (left <= 0 || !atLeast && entry.heap() > left) {
+                if (left <= 0 || (!atLeast && entry.heap() > left)) {
                     dropped = false;
                     break;
                 }

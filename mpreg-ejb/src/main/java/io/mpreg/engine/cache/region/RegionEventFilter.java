@@ -65,11 +65,11 @@ final class RegionEventFilter {
         Object value = fields;
         boolean there = true;
         for (String field : condition.field().split("\\.")) {
-            there = value instanceof Map<?, ?> map && map.containsKey(field);
-            if (!there) {
+            if (!(value instanceof Map<?, ?> map) || !map.containsKey(field)) {
+                there = false;
                 break;
             }
-            value = ((Map<?, ?>) value).get(field);
+            value = map.get(field);
         }
         Object operand = condition.operand();
         if (condition.operator() == Operator.EXISTS) {

@@ -12,6 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 
 /** The topics that a region publishes on. */
 public final class RegionTopics {
@@ -36,7 +37,7 @@ public final class RegionTopics {
     }
 
     public CacheTopic event(CacheEvent event) {
-        return events.get(event);
+        return Objects.requireNonNull(events.get(event));
     }
 
     /** Returns the coordination topic for writes. */

@@ -70,7 +70,7 @@ public final class Regions {
             throw MpregLimitException.of(
                     "region '"
                             + name
-                            + "' cannot be made: the node holds "
+                            + "' cannot be created: the node holds "
                             + regions.size()
                             + " regions, which is its limit (mpreg.cache.max-regions); remove those"
                             + " that are not needed",

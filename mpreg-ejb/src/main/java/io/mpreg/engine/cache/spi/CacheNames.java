@@ -31,7 +31,7 @@ public final class CacheNames {
     static String key(String field, String key) {
         if (key.isEmpty() || key.length() > MAX_KEY) {
             throw MpregRequestException.field(
-                    field, "it has " + key.length() + " characters, 1 to " + MAX_KEY + " may be");
+                    field, "it has " + key.length() + " characters; it must have 1 to " + MAX_KEY);
         }
         return key;
     }
@@ -39,24 +39,25 @@ public final class CacheNames {
     public static String tag(String tag) {
         if (tag.isEmpty() || tag.length() > MAX_TAG) {
             throw MpregRequestException.field(
-                    "tag", "it has " + tag.length() + " characters, 1 to " + MAX_TAG + " may be");
+                    "tag", "it has " + tag.length() + " characters; it must have 1 to " + MAX_TAG);
         }
         return tag;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut: an equal instance takes the general path
     public static void options(PutOptions options) {
         if (options == PutOptions.NONE) {
             return;
         }
         if (options.tags().size() > MAX_TAGS) {
             throw MpregRequestException.field(
-                    "tags", "there are " + options.tags().size() + ", at most " + MAX_TAGS);
+                    "tags", "there are " + options.tags().size() + "; the limit is " + MAX_TAGS);
         }
         options.tags().forEach(CacheNames::tag);
         if (options.dependsOn().size() > MAX_INPUTS) {
             throw MpregRequestException.field(
                     "dependsOn",
-                    "there are " + options.dependsOn().size() + ", at most " + MAX_INPUTS);
+                    "there are " + options.dependsOn().size() + "; the limit is " + MAX_INPUTS);
         }
         if (options.timeToLive().filter(Duration::isNegative).isPresent()) {
             throw MpregRequestException.field("timeToLive", "it is negative");
@@ -65,7 +66,7 @@ public final class CacheNames {
             throw MpregRequestException.field("weight", "it is negative");
         }
         if (!Double.isFinite(options.quality())) {
-            throw MpregRequestException.field("quality", "it is no finite number");
+            throw MpregRequestException.field("quality", "it is not a finite number");
         }
         if (options.cost().isNegative()) {
             throw MpregRequestException.field("cost", "it is negative");

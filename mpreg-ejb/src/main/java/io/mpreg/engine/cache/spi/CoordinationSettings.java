@@ -45,7 +45,7 @@ public record CoordinationSettings(
 
     private static void positive(String name, Duration value) {
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be longer than nothing, was " + value);
+            throw new IllegalArgumentException(name + " must be positive, was " + value);
         }
     }
 }

@@ -26,7 +26,7 @@ public final class KeyPattern {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
             throw MpregRequestException.field(
                     "pattern",
-                    "it has " + text.length() + " characters, 1 to " + MAX_LENGTH + " may be");
+                    "it has " + text.length() + " characters; it must have 1 to " + MAX_LENGTH);
         }
         for (String segment : text.split("\\.", -1)) {
             if (segment.length() > 1 && (segment.indexOf('*') >= 0 || segment.indexOf('#') >= 0)) {
@@ -34,7 +34,7 @@ public final class KeyPattern {
                         "pattern",
                         "segment '"
                                 + segment
-                                + "' holds a wildcard and something else: '*' stands for one whole"
+                                + "' mixes a wildcard with other text: '*' stands for one whole"
                                 + " segment, '#' for any number of them");
             }
         }

@@ -55,8 +55,9 @@ final class CaffeineStore implements EntryStore {
         }
         cache =
                 builder.evictionListener(
-                                (String key, EntrySlot slot, RemovalCause cause) ->
-                                        evicted(slot, cause))
+                                (@Nullable String key,
+                                        @Nullable EntrySlot slot,
+                                        RemovalCause cause) -> evicted(slot, cause))
                         .build();
         slots = cache.asMap();
         eviction = cache.policy().eviction().orElseThrow();
@@ -131,7 +132,7 @@ final class CaffeineStore implements EntryStore {
 
     private void evicted(@Nullable EntrySlot slot, RemovalCause cause) {
         RegionEntry entry = slot == null ? null : slot.vacate();
-        if (entry != null) {
+        if (slot != null && entry != null) {
             hotSlots.remove(slot);
             notifyRemoved(
                     entry,

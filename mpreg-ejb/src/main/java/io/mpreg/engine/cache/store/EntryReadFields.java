@@ -28,6 +28,8 @@ public abstract class EntryReadFields {
     private final @Nullable Payload value;
     private final boolean expires;
     private volatile boolean orphaned;
+
+    @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
     private long hits;
 
     /** Creates the fields; a null value is encoded on demand. */

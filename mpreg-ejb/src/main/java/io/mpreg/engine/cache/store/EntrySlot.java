@@ -42,9 +42,16 @@ final class EntrySlot {
 
     private final String key;
     private volatile @Nullable RegionEntry entry;
+
+    @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
     private @Nullable RegionEntry valueOwner;
+
+    @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
     private @Nullable Payload value;
+
+    @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
     private long uses;
+
     private long usesBefore;
     private int bytes;
     private int heap;

@@ -47,7 +47,7 @@ interface EvictionRanking {
             RegionSpec.Policy policy, long capacity, Predicate<RegionEntry> needed) {
         return switch (policy) {
             case LRU -> entry -> entry.rank(0);
-            case LFU -> entry -> entry.rank(entry.uses());
+            case LFU -> entry -> entry.rank((double) entry.uses());
             case TTL -> new EarliestExpiry();
             case COST_BASED -> new CostBySize();
             case DEPENDENCY_AWARE -> new DependencyAware(needed);

@@ -22,10 +22,11 @@ final class HotSlots {
             new AtomicReferenceArray<>(1);
 
     private static int place(String key, int length) {
-        return key.hashCode() * SPREAD >>> 15 & length - 1;
+        return (key.hashCode() * SPREAD) >>> 15 & length - 1;
     }
 
     /** Returns the slot of a key, which may be vacated, or null if the table does not have it. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut before equals
     @Nullable EntrySlot find(String key) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
         EntrySlot slot = slots.getAcquire(place(key, slots.length()));
@@ -38,7 +39,7 @@ final class HotSlots {
     boolean wants(EntrySlot slot) {
         AtomicReferenceArray<@Nullable EntrySlot> slots = table;
         EntrySlot present = slots.getPlain(place(slot.key(), slots.length()));
-        return slot.isHot() && (present == null || present != slot && slot.isReportDue());
+        return slot.isHot() && (present == null || (present != slot && slot.isReportDue()));
     }
 
     /**

@@ -73,8 +73,8 @@ public final class RegionEntry extends EntryReadFields {
         this.createdMillis = millis;
         this.attributes = attributes;
         // Fix the sizes now, because the next entry of the key shares and changes the structure.
-        this.size = value == null ? structure.bytes() : value.size();
-        this.heap = estimateHeap(value == null ? structure.heap() : size, value);
+        this.size = structure != null ? structure.bytes() : Objects.requireNonNull(value).size();
+        this.heap = estimateHeap(structure != null ? structure.heap() : size, value);
     }
 
     @Override

@@ -65,7 +65,7 @@ public record AtomicOutcome(Optional<Payload> write, String reason) {
             }
         }
         Object present = before == null ? null : JsonTrees.tree(before);
-        if (present instanceof String || before == null && addition instanceof String) {
+        if (present instanceof String || (before == null && addition instanceof String)) {
             if (!(addition instanceof String)) {
                 return refused("the entry is a string and takes strings only");
             }

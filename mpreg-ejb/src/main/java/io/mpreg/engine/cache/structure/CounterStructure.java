@@ -11,21 +11,18 @@ final class CounterStructure implements Structure {
     public StructureOutcome apply(
             @Nullable Object tree, String operation, StructureArguments arguments) {
         Number value = value(tree);
-        switch (operation) {
-            case "increment":
-                return wrote(sum(value, arguments.number("by", 1)));
-            case "decrement":
-                return wrote(sum(value, JsonTrees.negated(arguments.number("by", 1))));
-            case "set":
-                return wrote(arguments.number("value"));
-            case "get":
-                return new StructureOutcome(value, tree == null ? 0 : 1, false, value, 0);
-            case "reset":
-                return wrote(0L);
-            default:
-                throw Structure.unknown(
-                        StructureType.COUNTER, operation, "increment, decrement, set, get, reset");
-        }
+        return switch (operation) {
+            case "increment" -> wrote(sum(value, arguments.number("by", 1)));
+            case "decrement" -> wrote(sum(value, JsonTrees.negated(arguments.number("by", 1))));
+            case "set" -> wrote(arguments.number("value"));
+            case "get" -> new StructureOutcome(value, tree == null ? 0 : 1, false, value, 0);
+            case "reset" -> wrote(0L);
+            default ->
+                    throw Structure.unknown(
+                            StructureType.COUNTER,
+                            operation,
+                            "increment, decrement, set, get, reset");
+        };
     }
 
     private static StructureOutcome wrote(Number value) {

@@ -21,8 +21,8 @@ final class JsonKeyedMap<V> {
     }
 
     /** Adds a mapping at the end or replaces one in place; returns the previous value. */
-    @Nullable V put(@Nullable Object value, V belonging) {
-        return byForm.put(canonical(value), belonging);
+    @Nullable V put(@Nullable Object value, V mapped) {
+        return byForm.put(canonical(value), mapped);
     }
 
     @Nullable V remove(@Nullable Object value) {

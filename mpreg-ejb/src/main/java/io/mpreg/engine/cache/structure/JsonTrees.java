@@ -35,7 +35,7 @@ public final class JsonTrees {
         try {
             return Json.parse(payload.bytes());
         } catch (JsonException e) {
-            throw MpregRequestException.field("value", e.getMessage());
+            throw MpregRequestException.field("value", String.valueOf(e.getMessage()));
         }
     }
 
@@ -59,7 +59,7 @@ public final class JsonTrees {
 
     /** Returns whether two payloads are equal: JSON by value, other content by bytes. */
     static boolean same(Payload a, Payload b) {
-        return a.equals(b) || a.isJson() && b.isJson() && same(tree(a), tree(b));
+        return a.equals(b) || (a.isJson() && b.isJson() && same(tree(a), tree(b)));
     }
 
     /** Returns whether two trees are equal. 1 equals 1.0, and field order does not matter. */

@@ -17,32 +17,26 @@ final class ListStructure implements Structure {
     public StructureOutcome apply(
             @Nullable Object tree, String operation, StructureArguments arguments) {
         List<@Nullable Object> items = Structure.list(tree, StructureType.LIST);
-        switch (operation) {
-            case "append":
-                return insert(items, items.size(), arguments);
-            case "prepend":
-                return insert(items, 0, arguments);
-            case "insert":
-                return insert(items, place(arguments.index("index"), items.size()), arguments);
-            case "get":
+        return switch (operation) {
+            case "append" -> insert(items, items.size(), arguments);
+            case "prepend" -> insert(items, 0, arguments);
+            case "insert" ->
+                    insert(items, place(arguments.index("index"), items.size()), arguments);
+            case "get" -> {
                 int wanted = from(arguments.index("index"), items.size());
-                return Structure.read(has(items, wanted) ? items.get(wanted) : null, items);
-            case "remove":
-                return remove(items, from(arguments.index("index"), items.size()));
-            case "pop":
-                return remove(items, from(arguments.index("index", -1), items.size()));
-            case "slice":
-                return Structure.read(Structure.slice(items, arguments), items);
-            case "size":
-                return Structure.read((long) items.size(), items);
-            case "clear":
-                return Structure.clear(items);
-            default:
-                throw Structure.unknown(
-                        StructureType.LIST,
-                        operation,
-                        "append, prepend, insert, get, remove, pop, slice, size, clear");
-        }
+                yield Structure.read(has(items, wanted) ? items.get(wanted) : null, items);
+            }
+            case "remove" -> remove(items, from(arguments.index("index"), items.size()));
+            case "pop" -> remove(items, from(arguments.index("index", -1), items.size()));
+            case "slice" -> Structure.read(Structure.slice(items, arguments), items);
+            case "size" -> Structure.read((long) items.size(), items);
+            case "clear" -> Structure.clear(items);
+            default ->
+                    throw Structure.unknown(
+                            StructureType.LIST,
+                            operation,
+                            "append, prepend, insert, get, remove, pop, slice, size, clear");
+        };
     }
 
     private static StructureOutcome insert(

@@ -19,8 +19,8 @@ final class MapStructure implements Structure {
     public StructureOutcome apply(
             @Nullable Object tree, String operation, StructureArguments arguments) {
         Map<String, @Nullable Object> fields = fields(tree);
-        switch (operation) {
-            case "put":
+        return switch (operation) {
+            case "put" -> {
                 Object value = arguments.value("value");
                 String name = field(arguments);
                 boolean fresh = !fields.containsKey(name);
@@ -28,36 +28,33 @@ final class MapStructure implements Structure {
                 int more =
                         JsonTrees.sizeOf(value)
                                 + (fresh ? JsonTrees.sizeOf(name) : -JsonTrees.sizeOf(before));
-                return wrote(before, fields, more);
-            case "get":
-                return read(fields.get(field(arguments)), fields);
-            case "remove":
+                yield wrote(before, fields, more);
+            }
+            case "get" -> read(fields.get(field(arguments)), fields);
+            case "remove" -> {
                 String gone = field(arguments);
                 boolean there = fields.containsKey(gone);
                 Object former = fields.remove(gone);
-                return there
+                yield there
                         ? wrote(former, fields, -JsonTrees.sizeOf(gone) - JsonTrees.sizeOf(former))
                         : read(null, fields);
-            case "contains":
-                return read(fields.containsKey(field(arguments)), fields);
-            case "keys":
-                return read(new ArrayList<>(fields.keySet()), fields);
-            case "values":
-                return read(new ArrayList<>(fields.values()), fields);
-            case "entries":
-                return read(entries(fields), fields);
-            case "size":
-                return read((long) fields.size(), fields);
-            case "clear":
+            }
+            case "contains" -> read(fields.containsKey(field(arguments)), fields);
+            case "keys" -> read(new ArrayList<>(fields.keySet()), fields);
+            case "values" -> read(new ArrayList<>(fields.values()), fields);
+            case "entries" -> read(entries(fields), fields);
+            case "size" -> read((long) fields.size(), fields);
+            case "clear" -> {
                 long count = fields.size();
                 fields.clear();
-                return new StructureOutcome(count, 0, count > 0, fields, Integer.MIN_VALUE / 2);
-            default:
-                throw Structure.unknown(
-                        StructureType.MAP,
-                        operation,
-                        "put, get, remove, contains, keys, values, entries, size, clear");
-        }
+                yield new StructureOutcome(count, 0, count > 0, fields, Integer.MIN_VALUE / 2);
+            }
+            default ->
+                    throw Structure.unknown(
+                            StructureType.MAP,
+                            operation,
+                            "put, get, remove, contains, keys, values, entries, size, clear");
+        };
     }
 
     private static String field(StructureArguments arguments) {

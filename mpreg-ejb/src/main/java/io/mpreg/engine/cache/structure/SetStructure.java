@@ -3,6 +3,7 @@ package io.mpreg.engine.cache.structure;
 import io.mpreg.api.cache.StructureType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A set stored as a JSON array in insertion order. */
@@ -31,33 +32,31 @@ final class SetStructure implements Structure {
     public StructureOutcome apply(
             @Nullable Object state, String operation, StructureArguments arguments) {
         JsonKeyedMap<Member> members = members(state);
-        switch (operation) {
-            case "add":
-                return add(members, arguments.value("value"));
-            case "remove":
+        return switch (operation) {
+            case "add" -> add(members, arguments.value("value"));
+            case "remove" -> {
                 Member gone = members.remove(arguments.value("value"));
-                return new StructureOutcome(
+                yield new StructureOutcome(
                         gone != null,
                         members.size(),
                         gone != null,
                         members,
                         gone == null ? 0 : -JsonTrees.sizeOf(gone.value()));
-            case "contains":
-                return read(members.get(arguments.value("value")) != null, members);
-            case "members":
-                return read(values(members), members);
-            case "size":
-                return read((long) members.size(), members);
-            case "clear":
+            }
+            case "contains" -> read(members.get(arguments.value("value")) != null, members);
+            case "members" -> read(values(members), members);
+            case "size" -> read((long) members.size(), members);
+            case "clear" -> {
                 long count = members.size();
                 members.clear();
-                return new StructureOutcome(count, 0, count > 0, members, Integer.MIN_VALUE / 2);
-            default:
-                throw Structure.unknown(
-                        StructureType.SET,
-                        operation,
-                        "add, remove, contains, members, size, clear");
-        }
+                yield new StructureOutcome(count, 0, count > 0, members, Integer.MIN_VALUE / 2);
+            }
+            default ->
+                    throw Structure.unknown(
+                            StructureType.SET,
+                            operation,
+                            "add, remove, contains, members, size, clear");
+        };
     }
 
     private static StructureOutcome add(JsonKeyedMap<Member> members, @Nullable Object value) {
@@ -81,6 +80,6 @@ final class SetStructure implements Structure {
 
     @SuppressWarnings("unchecked") // made by state
     private static JsonKeyedMap<Member> members(@Nullable Object state) {
-        return (JsonKeyedMap<Member>) state;
+        return (JsonKeyedMap<Member>) Objects.requireNonNull(state);
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ final class SortedSetStructure implements Structure {
             int low = 0;
             int high = order.size();
             while (low < high) {
-                int middle = low + high >>> 1;
+                int middle = (low + high) >>> 1;
                 if (order.get(middle).compare(ranked) < 0) {
                     low = middle + 1;
                 } else {
@@ -63,6 +64,7 @@ final class SortedSetStructure implements Structure {
         }
 
         /** Returns the position of a member. */
+        @SuppressWarnings("ReferenceEquality") // looks for this very instance
         int find(Ranked ranked) {
             int at = place(ranked);
             while (order.get(at) != ranked) {
@@ -89,7 +91,7 @@ final class SortedSetStructure implements Structure {
 
     @Override
     public Object tree(@Nullable Object state) {
-        return trees(((Ranks) state).order());
+        return trees(((Ranks) Objects.requireNonNull(state)).order());
     }
 
     private static List<Object> trees(List<Ranked> order) {
@@ -101,40 +103,41 @@ final class SortedSetStructure implements Structure {
     @Override
     public StructureOutcome apply(
             @Nullable Object state, String operation, StructureArguments arguments) {
-        Ranks ranks = (Ranks) state;
-        switch (operation) {
-            case "add":
-                return add(ranks, arguments);
-            case "remove":
+        Ranks ranks = (Ranks) Objects.requireNonNull(state);
+        return switch (operation) {
+            case "add" -> add(ranks, arguments);
+            case "remove" -> {
                 Object wanted = arguments.valueOf("member");
                 Ranked gone = ranks.members().get(wanted);
                 if (gone == null) {
-                    return read(false, ranks);
+                    yield read(false, ranks);
                 }
                 ranks.order().remove(ranks.find(gone));
                 ranks.members().remove(wanted);
-                return wrote(true, ranks, -JsonTrees.sizeOf(gone.tree()));
-            case "score":
+                yield wrote(true, ranks, -JsonTrees.sizeOf(gone.tree()));
+            }
+            case "score" -> {
                 Ranked scored = ranks.members().get(arguments.valueOf("member"));
-                return read(scored == null ? null : scored.score(), ranks);
-            case "rank":
+                yield read(scored == null ? null : scored.score(), ranks);
+            }
+            case "rank" -> {
                 Ranked placed = ranks.members().get(arguments.valueOf("member"));
-                return read(placed == null ? null : (long) ranks.find(placed), ranks);
-            case "range":
-                return read(trees(Structure.slice(ranks.order(), arguments)), ranks);
-            case "size":
-                return read((long) ranks.order().size(), ranks);
-            case "clear":
+                yield read(placed == null ? null : (long) ranks.find(placed), ranks);
+            }
+            case "range" -> read(trees(Structure.slice(ranks.order(), arguments)), ranks);
+            case "size" -> read((long) ranks.order().size(), ranks);
+            case "clear" -> {
                 long count = ranks.order().size();
                 ranks.order().clear();
                 ranks.members().clear();
-                return new StructureOutcome(count, 0, count > 0, ranks, Integer.MIN_VALUE / 2);
-            default:
-                throw Structure.unknown(
-                        StructureType.SORTED_SET,
-                        operation,
-                        "add, remove, score, rank, range, size, clear");
-        }
+                yield new StructureOutcome(count, 0, count > 0, ranks, Integer.MIN_VALUE / 2);
+            }
+            default ->
+                    throw Structure.unknown(
+                            StructureType.SORTED_SET,
+                            operation,
+                            "add, remove, score, rank, range, size, clear");
+        };
     }
 
     private static StructureOutcome add(Ranks ranks, StructureArguments arguments) {

@@ -64,9 +64,7 @@ interface Structure {
 
     static MpregException wrongType(StructureType type) {
         return MpregException.of(
-                ErrorCode.CONFLICT,
-                "the entry is something else than a " + type,
-                Map.of("type", type.name()));
+                ErrorCode.CONFLICT, "the entry is not a " + type, Map.of("type", type.name()));
     }
 
     static MpregException unknown(StructureType type, String operation, String known) {

@@ -90,14 +90,14 @@ class ConsistencyTest {
             world.time.advance(Duration.ofSeconds(20));
             assertThat(checkAtOnce(false).agrees()).isTrue();
             assertThat(on(0).contains("k.1")).isFalse();
-            assertThat(on(2).stats().size()).isEqualTo(spec == REPLICATED ? 3 : 0);
+            assertThat(on(2).stats().size()).isEqualTo(spec.equals(REPLICATED) ? 3 : 0);
             on(1).removeRegion();
             world.time.advance(Duration.ofSeconds(20));
         }
     }
 
     @Test
-    void whatANodeMissedIsFoundAndMended() {
+    void missedWritesAreFoundAndRepaired() {
         configure(REPLICATED);
         on(0).put("both", 1);
         on(0).put("gone", 1);
@@ -155,7 +155,7 @@ class ConsistencyTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNamed() {
+    void silentNodesAreNamed() {
         configure(REPLICATED);
         on(0).put("k", 1);
         world.network.faults(1, 0, 0);
@@ -188,7 +188,7 @@ class ConsistencyTest {
     }
 
     @Test
-    void whatMadeRoomComesBack() {
+    void evictedEntriesAreFetchedAgain() {
         world.nodes.get(0).region("r").configure(REPLICATED.maxEntries(2).policy(LRU));
         on(1).configure(REPLICATED);
         for (int i = 0; i < 4; i++) {
@@ -225,7 +225,7 @@ class ConsistencyTest {
     }
 
     @Test
-    void nobodyWhoAnswersIsATimeout() {
+    void aFetchWithoutReplyTimesOut() {
         configure(REPLICATED);
         world.network.faults(1, 0, 0);
         assertThatThrownBy(() -> wait(on(0).warmFromPeers()))

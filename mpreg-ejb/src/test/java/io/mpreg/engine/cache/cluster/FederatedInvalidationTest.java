@@ -71,19 +71,19 @@ class FederatedInvalidationTest {
     }
 
     @Test
-    void whatCannotBeCarriedOutDoesNoHarm() {
+    void invalidMessagesAreIgnored() {
         client.put("a", 1);
         comes(Map.of());
         comes(Map.of("region", "r"));
         comes(Map.of("key", "a"));
         comes(Map.of("region", "r", "key", ""));
-        comes(Map.of("region", "r", "by", "PATTERN", "value", "a..b"));
+        comes(Map.of("region", "r", "by", "PATTERN", "value", "a*"));
         comes(Map.of("region", "another", "key", "a"));
         assertThat(client.contains("a")).isTrue();
     }
 
     @Test
-    void whatThisClusterSentItselfAndWhatIsForAnotherIsNotTaken() {
+    void ownAndMisaddressedMessagesAreIgnored() {
         client.put("a", 1);
         comes(HERE, "c1", Map.of("region", "r", "key", "a"));
         comes("mpreg.cache.federation.sync.other.c2", "other", Map.of("region", "r", "key", "a"));

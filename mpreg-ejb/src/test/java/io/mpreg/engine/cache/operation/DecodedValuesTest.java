@@ -32,7 +32,10 @@ class DecodedValuesTest {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // the callers ask for nothing else
+        @SuppressWarnings({
+            "unchecked",
+            "TypeParameterUnusedInFormals"
+        }) // the callers ask for nothing else
         public <T> T decode(Payload payload, Type type) {
             decoded++;
             if (payload.text().equals("null")) {

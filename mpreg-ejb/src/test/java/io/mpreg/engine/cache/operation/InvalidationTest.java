@@ -62,7 +62,7 @@ class InvalidationTest {
     }
 
     @Test
-    void whatDependsGoesToo() {
+    void dependentsAreInvalidatedAcrossRegions() {
         CacheClient other = cache.client("other");
         region.put("a", 1L);
         region.put("b", 1L, PutOptions.NONE.dependsOn("a"));
@@ -124,13 +124,14 @@ class InvalidationTest {
         assertThat(region.contains("derived")).isFalse();
 
         CacheClient one = cache.client("one");
-        one.configure(RegionSpec.defaults().maxEntries(1));
+        one.configure(RegionSpec.defaults().policy(RegionSpec.Policy.LRU).maxEntries(1));
         one.put("input", 1L);
         region.put("derived", 1L, PutOptions.NONE.dependsOn("one:input"));
         one.put("another", 1L);
         one.put("third", 1L);
         one.stats();
-        assertThat(region.contains("derived")).isEqualTo(one.contains("input"));
+        assertThat(one.contains("input")).isFalse();
+        assertThat(region.contains("derived")).isFalse();
     }
 
     @Test
@@ -241,7 +242,7 @@ class InvalidationTest {
     }
 
     @Test
-    void whatHappensToAQueueOrACommandCanInvalidate() {
+    void queueAndCommandEventsCanInvalidate() {
         CacheFixture cache =
                 with(
                         new InvalidationTrigger(

@@ -193,22 +193,30 @@ class LoadingStressTest {
                     return true;
                 };
         List<Future<Boolean>> readers = List.of(threads.submit(reader), threads.submit(reader));
+        List<Future<?>> writers = new ArrayList<>();
         for (int writer = 0; writer < 4; writer++) {
             int kind = writer;
-            threads.submit(
-                    () -> {
-                        for (int i = 0; i < 3000; i++) {
-                            long mine = truth.incrementAndGet();
-                            switch (kind) {
-                                case 0 -> region.invalidate("derived.1");
-                                case 1 -> region.invalidateTag("t");
-                                case 2 -> region.invalidateDependency("input");
-                                default -> region.invalidatePattern("derived.*");
-                            }
-                            invalidated.accumulateAndGet(mine, Math::max);
-                        }
-                        running.decrementAndGet();
-                    });
+            writers.add(
+                    threads.submit(
+                            () -> {
+                                try {
+                                    for (int i = 0; i < 3000; i++) {
+                                        long mine = truth.incrementAndGet();
+                                        switch (kind) {
+                                            case 0 -> region.invalidate("derived.1");
+                                            case 1 -> region.invalidateTag("t");
+                                            case 2 -> region.invalidateDependency("input");
+                                            default -> region.invalidatePattern("derived.*");
+                                        }
+                                        invalidated.accumulateAndGet(mine, Math::max);
+                                    }
+                                } finally {
+                                    running.decrementAndGet();
+                                }
+                            }));
+        }
+        for (Future<?> each : writers) {
+            each.get();
         }
         for (Future<Boolean> each : readers) {
             assertThat(each.get()).isTrue();

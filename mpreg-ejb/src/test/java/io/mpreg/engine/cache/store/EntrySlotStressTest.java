@@ -51,7 +51,7 @@ class EntrySlotStressTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {100, 3})
-    void nobodyReadsWhatIsOverOrOlderThanWhatWasRead(int room) throws Exception {
+    void readersNeverSeeRemovedOrOlderValues(int room) throws Exception {
         region.configure(RegionSpec.defaults().maxEntries(room));
         List<Future<Long>> all = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
@@ -60,7 +60,7 @@ class EntrySlotStressTest {
             all.add(threads.submit(reader(i)));
         }
         for (Future<Long> each : all) {
-            assertThat(each.get()).isNotNegative();
+            each.get(); // rethrows the failed assertions of readers and writers
         }
         assertThat(region.stats().size()).isLessThanOrEqualTo(room);
         region.clear();
@@ -153,36 +153,36 @@ class EntrySlotStressTest {
 
     /** A slot never returns a value or entry older than one it returned before. */
     @Test
-    void aSeatNeverGoesBack() throws Exception {
+    void aSlotNeverGoesBack() throws Exception {
         RegionEntry.Owner home = () -> "home";
-        EntrySlot seat = new EntrySlot(entry(home, 0), 1, 1);
+        EntrySlot slot = new EntrySlot(entry(home, 0), 1, 1);
         AtomicInteger running = new AtomicInteger(1);
         List<Future<Long>> readers = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             readers.add(
                     threads.submit(
                             () -> {
-                                long glances = 0;
+                                long hotReads = 0;
                                 long last = 0;
                                 while (running.get() > 0) {
-                                    RegionEntry entry = seat.entry();
+                                    RegionEntry entry = slot.entry();
                                     assertThat(number(entry.value())).isGreaterThanOrEqualTo(last);
                                     last = number(entry.value());
-                                    Payload value = seat.readHot();
+                                    Payload value = slot.readHot();
                                     if (value == null) {
-                                        seat.use();
+                                        slot.use();
                                     } else {
                                         assertThat(number(value)).isGreaterThanOrEqualTo(last);
                                         last = number(value);
-                                        glances++;
+                                        hotReads++;
                                     }
                                 }
-                                return glances;
+                                return hotReads;
                             }));
         }
         try {
             for (int n = 1; n <= 50 * WRITES; n++) {
-                assertThat(seat.replace(entry(home, n), 1, 1)).isNotNull();
+                assertThat(slot.replace(entry(home, n), 1, 1)).isNotNull();
             }
         } finally {
             running.decrementAndGet();

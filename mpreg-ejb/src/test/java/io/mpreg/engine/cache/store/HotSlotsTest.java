@@ -91,7 +91,7 @@ class HotSlotsTest {
             without += alone.found / OPERATIONS / ROUNDS;
         }
         assertThat(with)
-                .as("%s; without a front row it is %s", what, without)
+                .as("%s; without hot slots it is %s", what, without)
                 .isGreaterThan(without - tolerance);
     }
 
@@ -136,7 +136,7 @@ class HotSlotsTest {
     }
 
     @Test
-    void whatNobodyUsesEndsAlthoughItWasUsedOften() {
+    void aHotEntryExpiresWhenIdle() {
         region.configure(RegionSpec.defaults().maxIdle(Duration.ofSeconds(10)));
         region.put("k", 1L);
         for (int n = 0; n < 100; n++) {
@@ -171,25 +171,25 @@ class HotSlotsTest {
     }
 
     @Test
-    void growsWithTheSeatsAndForgetsWhatWentAway() {
+    void growsAndReleasesVacatedSlots() {
         HotSlots row = new HotSlots();
-        EntrySlot[] seats = new EntrySlot[1_000];
-        for (int i = 0; i < seats.length; i++) {
-            seats[i] = seat("k" + i);
-            row.add(seats[i], i + 1);
+        EntrySlot[] slots = new EntrySlot[1_000];
+        for (int i = 0; i < slots.length; i++) {
+            slots[i] = slot("k" + i);
+            row.add(slots[i], i + 1);
         }
-        long before = Arrays.stream(seats).filter(s -> row.find(s.key()) == s).count();
+        long before = Arrays.stream(slots).filter(s -> row.find(s.key()) == s).count();
         assertThat(before).isGreaterThan(100);
-        for (EntrySlot seat : seats) {
-            seat.vacate();
-            row.remove(seat);
-            assertThat(row.find(seat.key())).isNull();
-            row.add(seat, seats.length);
-            assertThat(row.find(seat.key())).as("shown too late").isNull();
+        for (EntrySlot slot : slots) {
+            slot.vacate();
+            row.remove(slot);
+            assertThat(row.find(slot.key())).isNull();
+            row.add(slot, slots.length);
+            assertThat(row.find(slot.key())).as("shown too late").isNull();
         }
     }
 
-    private EntrySlot seat(String key) {
+    private EntrySlot slot(String key) {
         return new EntrySlot(entry(key, 1), 4, 4);
     }
 

@@ -158,7 +158,10 @@ class StructureTest {
                 case 0 -> same("increment", Map.of(), ++model, 1);
                 case 1 -> same("increment", Map.of("by", by), model += by, 1);
                 case 2 -> same("decrement", Map.of("by", by), model -= by, 1);
-                default -> same("set", Map.of("value", by), model = by, 1);
+                default -> {
+                    model = by;
+                    same("set", Map.of("value", by), model, 1);
+                }
             }
         }
         same("get", Map.of(), model, 1);
@@ -242,7 +245,7 @@ class StructureTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void invalidOperationsAreRefused() {
         for (StructureType each : StructureType.values()) {
             type = each;
             CacheEngineTest.assertBad(() -> apply("fly", Map.of()), "operation");

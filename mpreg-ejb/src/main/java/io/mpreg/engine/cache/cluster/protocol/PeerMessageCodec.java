@@ -104,7 +104,7 @@ public final class PeerMessageCodec {
                 begin(out, Form.REMOVE, remove.region());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("memory cannot be written", e);
+            throw new UncheckedIOException("writing to a byte array failed", e);
         }
         return new Payload(TYPE, bytes.toByteArray());
     }

@@ -87,6 +87,6 @@ public record Siblings(List<WriteRecord> records) {
     }
 
     private Siblings replace(WriteRecord known, WriteRecord record) {
-        return map(each -> each == known ? record : each);
+        return map(each -> each.stamp().same(known.stamp()) ? record : each);
     }
 }

@@ -78,7 +78,8 @@ final class WriteRecordCodec {
     static <E> E constant(DataInputStream in, E[] values) throws IOException {
         int ordinal = in.readUnsignedByte();
         if (ordinal >= values.length) {
-            throw new IOException("there is no " + ordinal + " of " + values.length + " constants");
+            throw new IOException(
+                    "ordinal " + ordinal + " exceeds " + values.length + " constants");
         }
         return values[ordinal];
     }
@@ -107,7 +108,7 @@ final class WriteRecordCodec {
         String type = in.readUTF();
         int size = in.readInt();
         if (size < 0 || size > in.available()) {
-            throw new IOException("a value of " + size + " bytes is not all there");
+            throw new IOException("a value of " + size + " bytes is truncated");
         }
         Payload value = new Payload(type, in.readNBytes(size));
         Set<String> tags = new HashSet<>();
