@@ -51,7 +51,10 @@ public final class MutableStructure {
         size = step.size();
         if (step.changed()) {
             state = step.state();
-            bytes = Math.max(2, bytes + step.grown());
+            bytes =
+                    type == StructureType.COUNTER
+                            ? state.toString().length()
+                            : Math.max(2, bytes + step.grown());
             payload = null;
         }
         return step;
