@@ -66,7 +66,7 @@ class CacheWithinItsMemoryTest {
     }
 
     @Test
-    void whoTakesMostGivesMost() {
+    void theLargestRegionEvictsMost() {
         List<CacheClient> regions = regions(RegionSpec.Policy.W_TINY_LFU);
         String value = "x".repeat(1000);
         regions.get(0).put("small", value);
@@ -96,7 +96,7 @@ class CacheWithinItsMemoryTest {
     }
 
     @Test
-    void whatIsWrittenAgainAndAgainIsBookedOnce() {
+    void overwrittenEntriesAreBookedOnce() {
         CacheClient region = cache.client("r");
         for (int i = 0; i < 10_000; i++) {
             region.put("key" + i % 10, i % 2 == 0 ? "x".repeat(i) : 7);

@@ -57,7 +57,7 @@ class CommandsInvalidateTest {
     }
 
     @Test
-    void onlyRulesOfCommandsMakeThemTell() {
+    void onlyCommandPatternsEnableCommandEvents() {
         assertThat(on("mpreg.rpc.command.*.completed").isOfCommands()).isTrue();
         assertThat(on("mpreg.rpc.command.r1:price.failed").isOfCommands()).isTrue();
         assertThat(on("mpreg.rpc.#").isOfCommands()).isTrue();

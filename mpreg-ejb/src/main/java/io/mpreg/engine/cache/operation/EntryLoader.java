@@ -188,12 +188,15 @@ public final class EntryLoader {
 
         /** Stores the value and returns its entry, or null if the value was not stored. */
         public @Nullable RegionEntry keep(Payload value, PutOptions how) {
+
+            long took = shared.clock().nanos() - start;
+            PutOptions costed = how.cost().isZero() ? how.cost(Duration.ofNanos(took)) : how;
+            // Before completing the load, because invalid options must leave it open.
+            EntryAttributes attributes = region.attributes(costed);
             if (!load.result().complete(value)) {
                 return null;
             }
-            long took = shared.clock().nanos() - start;
-            PutOptions costed = how.cost().isZero() ? how.cost(Duration.ofNanos(took)) : how;
-            RegionEntry kept = region.keep(load, value, region.attributes(costed));
+            RegionEntry kept = region.keep(load, value, attributes);
             region.counters().countLoad(took);
             if (old != null) {
                 old.endRefresh();

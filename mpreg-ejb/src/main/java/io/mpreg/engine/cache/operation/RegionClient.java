@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.operation;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
@@ -161,10 +162,17 @@ public final class RegionClient implements CacheClient {
     }
 
     private CacheReservation reserve(String key, PutOptions options, @Nullable RegionEntry old) {
-        return new ClientReservation(
-                core.loader().reserveDetached(obtain(), key, options, cause.orCurrent(), old),
-                core.cascade(),
-                context);
+        try {
+            return new ClientReservation(
+                    core.loader().reserveDetached(obtain(), key, options, cause.orCurrent(), old),
+                    core.cascade(),
+                    context);
+        } catch (MpregException refused) {
+            if (old != null) {
+                old.endRefresh();
+            }
+            throw refused;
+        }
     }
 
     private <T> EntryLoader.Request<T> request(
