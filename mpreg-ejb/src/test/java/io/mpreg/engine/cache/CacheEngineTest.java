@@ -13,7 +13,6 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
-import io.mpreg.engine.cache.spi.CacheSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +76,7 @@ public class CacheEngineTest {
 
     @Test
     void regionsAreBounded() {
-        CacheFixture small = new CacheFixture(CacheSettings.defaults().maxRegions(2));
+        CacheFixture small = new CacheFixture(CacheTestSettings.maxRegions(2));
         small.client("a").put("k", 1L);
         assertThat(small.client("b").configure(RegionSpec.defaults())).isTrue();
         assertThat(small.client("b").configure(RegionSpec.defaults())).isFalse();

@@ -9,7 +9,6 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.rpc.EventDependency.Condition;
 import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.engine.cache.spi.CacheEvent;
-import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.EventRule;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
@@ -132,7 +131,7 @@ class RegionFeatureTest {
                         List.of(
                                 new Condition("value.total", Operator.GREATER, 100),
                                 new Condition("key", Operator.EQUALS, "a")));
-        CacheFixture cache = new CacheFixture(CacheSettings.defaults().rules(rule));
+        CacheFixture cache = new CacheFixture(CacheTestSettings.rules(rule));
         List<UnifiedMessage> events = cache.listen("mpreg.cache.events.#");
         CacheClient orders = cache.client("orders");
 

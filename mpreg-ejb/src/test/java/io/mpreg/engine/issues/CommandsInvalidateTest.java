@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
-import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.CacheTestSettings;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.node.LocalNode;
@@ -42,7 +42,7 @@ class CommandsInvalidateTest {
                         all.pubSub(),
                         all.queue(),
                         all.journal(),
-                        CacheSettings.defaults().triggers(on("mpreg.rpc.command.*.completed")),
+                        CacheTestSettings.triggers(on("mpreg.rpc.command.*.completed")),
                         all.monitor(),
                         all.session());
         ServerPlatform platform = new ServerPlatform(WorkerSettings.defaults(), Thread::new);

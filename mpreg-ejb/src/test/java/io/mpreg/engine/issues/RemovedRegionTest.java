@@ -8,7 +8,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.CacheFixture;
-import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.CacheTestSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.nio.file.Path;
@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RemovedRegionTest {
 
     private final MemoryBudget memory = new MemoryBudget(1 << 20, Runnable::run);
-    private final CacheFixture cache =
-            new CacheFixture(CacheSettings.defaults().maxRegions(2), memory);
+    private final CacheFixture cache = new CacheFixture(CacheTestSettings.maxRegions(2), memory);
 
     @Test
     void aRemovedRegionMakesRoomForAnother() {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.CacheFixture;
+import io.mpreg.engine.cache.CacheTestSettings;
 import io.mpreg.engine.cache.spi.CacheEvent;
-import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.route.Routes;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class StaleAfterAnInvalidationTest {
 
     private final CacheFixture cache =
-            new CacheFixture(CacheSettings.defaults().events(EnumSet.of(CacheEvent.MISS)));
+            new CacheFixture(CacheTestSettings.events(EnumSet.of(CacheEvent.MISS)));
     private final CacheClient region = cache.client("r");
 
     /** Reads a key that is written right after the miss, and runs an action when it is found. */

@@ -75,44 +75,6 @@ public record CacheSettings(
                 EnumSet.complementOf(EnumSet.of(CacheEvent.HIT, CacheEvent.MISS)));
     }
 
-    public CacheSettings maxRegions(int regions) {
-        return with(regions, events, rules, triggers, coordination);
-    }
-
-    public CacheSettings events(Set<CacheEvent> published) {
-        return with(maxRegions, published, rules, triggers, coordination);
-    }
-
-    public CacheSettings rules(EventRule... narrower) {
-        return with(maxRegions, events, List.of(narrower), triggers, coordination);
-    }
-
-    public CacheSettings coordination(CoordinationSettings settings) {
-        return with(maxRegions, events, rules, triggers, settings);
-    }
-
-    public CacheSettings triggers(InvalidationTrigger... rules) {
-        return with(maxRegions, events, this.rules, List.of(rules), coordination);
-    }
-
-    private CacheSettings with(
-            int regions,
-            Set<CacheEvent> published,
-            List<EventRule> narrower,
-            List<InvalidationTrigger> messages,
-            CoordinationSettings together) {
-        return new CacheSettings(
-                regions,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                loadTimeout,
-                published,
-                narrower,
-                messages,
-                together);
-    }
-
     public long entriesOf(RegionSpec spec) {
         return spec.maxEntries().orElse(maxEntries);
     }

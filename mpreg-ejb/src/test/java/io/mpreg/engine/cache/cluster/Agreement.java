@@ -9,8 +9,8 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.CacheEngine;
+import io.mpreg.engine.cache.CacheTestSettings;
 import io.mpreg.engine.cache.JsonTreeTestCodec;
-import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -123,7 +123,7 @@ public final class Agreement {
             NodeInfo info = new NodeInfo(name, "c", "test");
             CacheEngine engine =
                     new CacheEngine(
-                            CacheSettings.defaults().coordination(settings),
+                            CacheTestSettings.coordination(settings),
                             info,
                             new Platform(time, time, Runnable::run, Thread::new),
                             new UlidSource(time, random.split()),

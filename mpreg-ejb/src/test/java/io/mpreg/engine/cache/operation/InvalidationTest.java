@@ -11,7 +11,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.CacheFixture;
-import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.CacheTestSettings;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.route.MessageKind;
@@ -269,7 +269,7 @@ class InvalidationTest {
         InvalidationTrigger trigger =
                 new InvalidationTrigger(
                         TopicPattern.of("feed.*"), "prices", Invalidation.pattern("eu.#"));
-        CacheFixture node = new CacheFixture(CacheSettings.defaults().triggers(trigger));
+        CacheFixture node = new CacheFixture(CacheTestSettings.triggers(trigger));
         CacheClient prices = node.client("prices");
         prices.put("eu.a", 1);
         prices.put("us.a", 1);
@@ -328,6 +328,6 @@ class InvalidationTest {
     }
 
     private static CacheFixture with(InvalidationTrigger... triggers) {
-        return new CacheFixture(CacheSettings.defaults().triggers(triggers));
+        return new CacheFixture(CacheTestSettings.triggers(triggers));
     }
 }
