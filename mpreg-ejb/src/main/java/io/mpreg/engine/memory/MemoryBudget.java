@@ -48,6 +48,7 @@ public final class MemoryBudget {
     private final Executor workers;
     private final AtomicLong used = new AtomicLong();
     private final LongAdder refused = new LongAdder();
+    private final LongAdder reclaims = new LongAdder();
     private final AtomicBoolean reclaiming = new AtomicBoolean();
     private final List<MemoryAccount> accounts = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
@@ -101,6 +102,11 @@ public final class MemoryBudget {
     /** Returns the number of refused reservations. */
     public long refused() {
         return refused.sum();
+    }
+
+    /** Returns the number of refusals and reclaim requests since the start. */
+    public long shortages() {
+        return refused.sum() + reclaims.sum();
     }
 
     /** Returns whether the budget is nearly exhausted. */
@@ -174,6 +180,7 @@ public final class MemoryBudget {
 
     private void reclaimLater() {
         if (reclaiming.compareAndSet(false, true)) {
+            reclaims.increment();
             try {
                 workers.execute(this::reclaim);
             } catch (RejectedExecutionException | OutOfMemoryError e) {

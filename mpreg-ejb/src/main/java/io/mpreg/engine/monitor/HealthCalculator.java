@@ -39,8 +39,10 @@ final class HealthCalculator {
         double p95Ms = reading.p95() / NANOS_PER_MILLI;
         double score = 1;
         if (reading.recent() >= MIN_OPERATIONS) {
-            // A call's latency is that of its function; a slow function shows up as a timeout.
-            score = score(reading.errorRate(), system == MpregSystem.RPC ? 0 : p95Ms);
+            // These latencies include the application's own time. A slow function shows up as
+            // timeouts, and a slow subscriber as drops.
+            boolean errorsOnly = system == MpregSystem.RPC || system == MpregSystem.PUBSUB;
+            score = score(reading.errorRate(), errorsOnly ? 0 : p95Ms);
             sum += score;
             judged++;
         }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -37,6 +38,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     private final Interactions interactions = new Interactions();
     private final Map<String, Supplier<? extends Number>> gauges = new ConcurrentHashMap<>();
     private final List<Supplier<Optional<String>>> shortages = new CopyOnWriteArrayList<>();
+    private final List<Meter> watchedCounters = new CopyOnWriteArrayList<>();
     private final MonitorClient client;
     private Timers.Timer timer;
     private volatile boolean closed;
@@ -161,6 +163,14 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         shortages.add(shortage);
     }
 
+    /** Returns a check of whether a counter rose within the window that health covers. */
+    public BooleanSupplier roseRecently(LongSupplier counter) {
+        Meter meter = new Meter();
+        meter.alsoCounts(counter);
+        watchedCounters.add(meter);
+        return () -> meter.read().recent() > 0;
+    }
+
     List<String> shortages() {
         return shortages.stream().flatMap(shortage -> shortage.get().stream()).toList();
     }
@@ -195,6 +205,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
             meter.rotate(settings.interval());
         }
         interactions.rotate(settings.interval());
+        watchedCounters.forEach(meter -> meter.rotate(settings.interval()));
         synchronized (ring) {
             if (!closed) {
                 timer = timers.schedule(settings.interval(), this::rotate);

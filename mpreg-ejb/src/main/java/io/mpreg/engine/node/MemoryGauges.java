@@ -5,6 +5,7 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The metrics of the memory budget, and its shortage in the health report. */
@@ -22,11 +23,14 @@ final class MemoryGauges {
                 name ->
                         monitor.gauge(
                                 "memory.used." + name.replace(' ', '.'), () -> memory.used(name)));
-        monitor.shortage(() -> shortage(memory));
+        // Reclaiming lowers the usage at once, so the current usage alone hides a shortage.
+        BooleanSupplier wasShort = monitor.roseRecently(memory::shortages);
+        monitor.shortage(() -> shortage(memory, wasShort.getAsBoolean()));
     }
 
-    private static Optional<String> shortage(MemoryBudget memory) {
-        if (!memory.isShort()) {
+    private static Optional<String> shortage(MemoryBudget memory, boolean wasShort) {
+        boolean isShort = memory.isShort();
+        if (!isShort && !wasShort) {
             return Optional.empty();
         }
         String users =
@@ -37,11 +41,11 @@ final class MemoryGauges {
                         .map(account -> account.getKey() + " " + account.getValue())
                         .collect(Collectors.joining(", "));
         return Optional.of(
-                "memory: "
+                (isShort ? "memory: " : "memory: ran short recently; now ")
                         + memory.used()
                         + " of "
                         + memory.limit()
-                        + " bytes are used (mpreg.node.memory), most by "
-                        + users);
+                        + " bytes are used (mpreg.node.memory)"
+                        + (users.isEmpty() ? "" : ", most by " + users));
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The data folder is deleted while the node runs: it went on to confirm messages as on disk. */
+/** A node stops confirming messages when its data folder is deleted. */
 class DeletedDataFolderTest {
 
     private final VirtualTime time = new VirtualTime();

@@ -79,6 +79,14 @@ class HealthOfTheIdleTest {
     }
 
     @Test
+    void busyListenersDoNotDegradePubSubButDropsDo() {
+        operations(MpregSystem.PUBSUB, 100, true, Duration.ofSeconds(10));
+        assertThat(status(MpregSystem.PUBSUB)).isEqualTo(HealthStatus.HEALTHY);
+        operations(MpregSystem.PUBSUB, 100, false, Duration.ZERO);
+        assertThat(status(MpregSystem.PUBSUB)).isEqualTo(HealthStatus.DEGRADED);
+    }
+
+    @Test
     void aShortageDegradesTheNodeAndSaysWhy() {
         monitor.shortage(Optional::empty);
         assertThat(monitor.client().health().shortages()).isEmpty();

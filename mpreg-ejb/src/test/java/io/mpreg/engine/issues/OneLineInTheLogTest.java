@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 
-/** An id with a line break began a line of the log that read like one of the node's. */
+/** An id with a line break cannot forge a log line. */
 class OneLineInTheLogTest {
 
     @Test

@@ -15,25 +15,24 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /**
- * The number of a segment was still handed out when the last pattern with that segment was about to
- * go, so that patterns filed with it afterwards were not found, or not for long.
+ * A pattern that is removed and registered again must not get a segment id that is about to be
+ * reclaimed.
  */
-class FiledAgainAndNotFoundTest {
+class ReregisteredPatternTest {
 
     private static final int ROUNDS = 5_000;
 
     private final InspectedTable<String> table = new InspectedTable<>();
 
-    /** A number that is about to become free must not be used for what is filed meanwhile. */
     @Test
-    void whatIsFiledAgainIsStillFoundWhenOthersHaveComeAndGone() {
+    void isFoundAfterIdsAreReused() {
         for (int round = 0; round < 200; round++) {
             TopicPattern pattern = TopicPattern.of("room" + round + ".door");
             table.add(pattern, "passing");
             table.remove(pattern, "passing");
             table.add(pattern, "kept");
         }
-        // Others go, so that numbers become free, and come, so that these are used.
+        // Removals free ids, and additions reuse them.
         for (int i = 0; i < 4_000; i++) {
             TopicPattern other = TopicPattern.of("passing" + i + ".window" + i);
             table.add(other, "other");
@@ -48,9 +47,8 @@ class FiledAgainAndNotFoundTest {
         assertThat(table.size()).isEqualTo(1_200);
     }
 
-    /** The same, while a match looks for the segment all the time. */
     @Test
-    void whatIsFiledAgainWhileOthersLookForItIsFound() throws Exception {
+    void isFoundDuringConcurrentMatches() throws Exception {
         TopicPattern pattern = TopicPattern.of("room");
         AtomicReference<String> present = new AtomicReference<>("");
         AtomicBoolean done = new AtomicBoolean();
