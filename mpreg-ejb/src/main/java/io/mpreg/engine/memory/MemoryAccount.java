@@ -55,8 +55,9 @@ public final class MemoryAccount {
 
     /** Books bytes even if they exceed the budget. */
     public void add(long bytes) {
-        budget.add(bytes);
+        // Book the account first: the budget may start a reclaim, which reads it.
         used.add(bytes);
+        budget.add(bytes);
     }
 
     /** Releases booked bytes. */

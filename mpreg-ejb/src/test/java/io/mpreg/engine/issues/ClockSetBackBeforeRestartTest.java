@@ -156,7 +156,7 @@ class ClockSetBackBeforeRestartTest {
 
         @Override
         public void publish(LogRecord entry) {
-            if (entry.getLevel() == Level.WARNING) {
+            if (entry.getLevel().equals(Level.WARNING)) {
                 log.add(new SimpleFormatter().formatMessage(entry));
             }
         }
