@@ -75,7 +75,8 @@ public class ClientEndpoint extends Endpoint {
             link.close(CloseCode.POLICY, "not authenticated");
             return null;
         }
-        Peer peer = new Peer(socket.getId(), subprotocol, user.name(), user.roles());
+        String address = notes.address().isEmpty() ? socket.getId() : notes.address();
+        Peer peer = new Peer(address, subprotocol, user.name(), user.roles());
         return link.open(channel -> port.open(peer, channel)) ? link : null;
     }
 

@@ -1,17 +1,26 @@
 package io.mpreg.web.endpoint;
 
 import io.mpreg.ejb.session.User;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.websocket.EndpointConfig;
 import jakarta.websocket.HandshakeResponse;
 import jakarta.websocket.server.HandshakeRequest;
 import jakarta.websocket.server.ServerEndpointConfig;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Saves details of the HTTP handshake until the connection opens. */
 public final class Handshake extends ServerEndpointConfig.Configurator {
 
     private static final String NOTES = "mpreg.handshake";
+
+    /** The address of the client whose handshake this thread handles. */
+    private static final ThreadLocal<String> ADDRESS = new ThreadLocal<>();
 
     /**
      * The details of a handshake.
@@ -19,8 +28,27 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
      * @param origin the Origin header; empty unless the client is a browser
      * @param host the Host header
      * @param user the user authenticated by the container or by a ticket
+     * @param address the remote address and port; empty if unknown
      */
-    record Notes(String origin, String host, User user) {}
+    record Notes(String origin, String host, User user, String address) {}
+
+    /**
+     * Passes a handshake on to the container. The WebSocket API hides the remote address, so {@link
+     * #modifyHandshake}, which runs within the chain, takes it from the thread.
+     */
+    static void proceed(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        ADDRESS.set(address(request));
+        try {
+            chain.doFilter(request, response);
+        } finally {
+            ADDRESS.remove();
+        }
+    }
+
+    static String address(HttpServletRequest request) {
+        return request.getRemoteAddr() + ":" + request.getRemotePort();
+    }
 
     /** Accepts every origin. {@link OriginRule} applies later, when the Host header is known. */
     @Override
@@ -46,13 +74,14 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
                         new Notes(
                                 header(request, "Origin"),
                                 header(request, "Host"),
-                                User.of(request.getUserPrincipal(), request::isUserInRole)));
+                                User.of(request.getUserPrincipal(), request::isUserInRole),
+                                Objects.requireNonNullElse(ADDRESS.get(), "")));
     }
 
     static Notes of(EndpointConfig config) {
         return config.getUserProperties().get(NOTES) instanceof Notes notes
                 ? notes
-                : new Notes("", "", User.ANONYMOUS);
+                : new Notes("", "", User.ANONYMOUS, "");
     }
 
     private static String header(HandshakeRequest request, String name) {

@@ -51,7 +51,11 @@ public class TakeoverFilter extends HttpFilter {
         User user = User.of(request.getUserPrincipal(), request::isUserInRole);
         SessionPort to = Objects.requireNonNull(port);
         Handshake.Notes notes =
-                new Handshake.Notes(header(request, "Origin"), header(request, "Host"), user);
+                new Handshake.Notes(
+                        header(request, "Origin"),
+                        header(request, "Host"),
+                        user,
+                        Handshake.address(request));
         if (!to.settings().streams()
                 || !OriginRule.allows(to.settings(), notes)
                 || (to.settings().secured() && user.isAnonymous())) {
@@ -64,8 +68,7 @@ public class TakeoverFilter extends HttpFilter {
         response.setHeader("Sec-WebSocket-Accept", AcceptKey.of(header(request, KEY)));
         String subprotocol = Subprotocols.chosen(List.of(header(request, PROTOCOL)));
         response.setHeader(PROTOCOL, subprotocol);
-        String address = request.getRemoteAddr() + ":" + request.getRemotePort();
-        Peer peer = new Peer(address, subprotocol, user.name(), user.roles());
+        Peer peer = new Peer(notes.address(), subprotocol, user.name(), user.roles());
         request.upgrade(StreamChannel.class)
                 .configure(
                         new StreamChannel.Setup(

@@ -8,7 +8,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Answers plain HTTP requests for the WebSocket path with 426 and an explanation. */
+/**
+ * Passes handshakes on, and answers plain HTTP requests for the WebSocket path with 426 and an
+ * explanation.
+ */
 public class UpgradeFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
@@ -19,7 +22,7 @@ public class UpgradeFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if ("websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
-            chain.doFilter(request, response);
+            Handshake.proceed(request, response, chain);
             return;
         }
         response.setStatus(UPGRADE_REQUIRED);

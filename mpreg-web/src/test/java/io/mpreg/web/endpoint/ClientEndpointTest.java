@@ -10,13 +10,20 @@ import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.ejb.session.User;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.RemoteEndpoint;
 import jakarta.websocket.Session;
+import jakarta.websocket.server.HandshakeRequest;
+import jakarta.websocket.server.ServerEndpointConfig;
 import java.lang.reflect.Proxy;
+import java.security.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
@@ -29,6 +36,43 @@ class ClientEndpointTest {
     private final List<Integer> closeCodes = new ArrayList<>();
     private final List<Peer> opened = new ArrayList<>();
     private boolean starting;
+
+    @Test
+    void namesThePeerByItsRemoteAddress() throws Exception {
+        Map<String, Object> answers =
+                Map.of(
+                        "getHeader",
+                        "websocket",
+                        "getRemoteAddr",
+                        "192.0.2.7",
+                        "getRemotePort",
+                        4711,
+                        "getHeaders",
+                        Map.of(),
+                        "getUserPrincipal",
+                        (Principal) () -> "ann",
+                        "isUserInRole",
+                        false,
+                        "getUserProperties",
+                        new HashMap<String, Object>());
+        BiFunction<String, Object[], Object> container = (method, arguments) -> answers.get(method);
+        ServerEndpointConfig config = fake(ServerEndpointConfig.class, container);
+        Runnable handshake =
+                () ->
+                        new Handshake()
+                                .modifyHandshake(
+                                        config, fake(HandshakeRequest.class, container), Map::of);
+        new UpgradeFilter()
+                .doFilter(
+                        fake(HttpServletRequest.class, container),
+                        fake(HttpServletResponse.class, container),
+                        (request, response) -> handshake.run());
+        assertThat(accepts(Subprotocols.JSON, Handshake.of(config))).isTrue();
+        assertThat(opened).extracting(Peer::address).containsExactly("192.0.2.7:4711");
+
+        handshake.run();
+        assertThat(Handshake.of(config).address()).as("left on the thread").isEmpty();
+    }
 
     @Test
     void opensASessionForAnAuthenticatedUser() {
@@ -49,6 +93,10 @@ class ClientEndpointTest {
     }
 
     private boolean accepts(String subprotocol, String origin, User user) {
+        return accepts(subprotocol, new Handshake.Notes(origin, "node", user, ""));
+    }
+
+    private boolean accepts(String subprotocol, Handshake.Notes notes) {
         Session socket =
                 fake(
                         Session.class,
@@ -65,9 +113,7 @@ class ClientEndpointTest {
                                                             .getCode());
                                     default -> null;
                                 });
-        return ClientEndpoint.accept(
-                        socket, new Handshake.Notes(origin, "node", user), new SecuredPort())
-                != null;
+        return ClientEndpoint.accept(socket, notes, new SecuredPort()) != null;
     }
 
     private final class SecuredPort implements SessionPort {

@@ -15,7 +15,7 @@ class OriginRuleTest {
     }
 
     private static Handshake.Notes from(String origin, String host) {
-        return new Handshake.Notes(origin, host, User.ANONYMOUS);
+        return new Handshake.Notes(origin, host, User.ANONYMOUS, "");
     }
 
     @Test
@@ -45,7 +45,7 @@ class OriginRuleTest {
     void clientsThatAreNoPagesMustBeSomebodyWhereItIsSecured() {
         assertThat(OriginRule.allows(settings(false), from("", "h"))).isTrue();
         assertThat(OriginRule.allows(settings(true), from("", "h"))).isFalse();
-        Handshake.Notes known = new Handshake.Notes("", "h", new User("ann", Set.of()));
+        Handshake.Notes known = new Handshake.Notes("", "h", new User("ann", Set.of()), "");
         assertThat(OriginRule.allows(settings(true), known)).isTrue();
     }
 }
