@@ -1,11 +1,15 @@
 package io.mpreg.engine.node;
 
+import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.transport.spi.Channel;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
 
 /** The channel from a session to an application in the same process. An empty frame closes it. */
 final class BridgeChannel implements Channel {
 
+    private static final Logger LOG = System.getLogger(BridgeChannel.class.getName());
     private static final byte[] END = {};
 
     private final Consumer<byte[]> application;
@@ -16,17 +20,17 @@ final class BridgeChannel implements Channel {
 
     @Override
     public void send(byte[] frame, Sent sent) {
-        try {
-            application.accept(frame);
-        } catch (RuntimeException e) {
-            sent.failed("the application does not take a frame: " + e);
-            return;
-        }
+        // If the application throws, the outbox ends the session, and the client connects again.
+        application.accept(frame);
         sent.sent();
     }
 
     @Override
     public void close(int code, String reason) {
-        application.accept(END);
+        try {
+            application.accept(END);
+        } catch (RuntimeException | LinkageError e) {
+            LOG.log(Level.DEBUG, "the application failed on the end of its session", LogText.of(e));
+        }
     }
 }
