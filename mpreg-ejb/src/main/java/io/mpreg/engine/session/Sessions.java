@@ -73,6 +73,7 @@ public final class Sessions implements AutoCloseable {
         monitor.gauge("transport.messagesOut", counts::messagesOut);
         monitor.gauge("transport.malformedFrames", counts::malformedFrames);
         monitor.gauge("transport.overflows", counts::overflows);
+        monitor.gauge("transport.requestOverflows", counts::requestOverflows);
         monitor.gauge("transport.repliesReplaced", counts::replacedReplies);
         monitor.gauge("transport.breakers.refused", counts::breakerRefusals);
         monitor.gauge("transport.waitingMessages", () -> sum(s -> s.outbox().messages()));

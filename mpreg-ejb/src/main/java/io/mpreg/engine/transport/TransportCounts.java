@@ -16,6 +16,7 @@ public final class TransportCounts {
     private final LongAdder messagesOut = new LongAdder();
     private final LongAdder malformed = new LongAdder();
     private final LongAdder overflows = new LongAdder();
+    private final LongAdder requestOverflows = new LongAdder();
     private final LongAdder replaced = new LongAdder();
     private final LongAdder refusedByBreaker = new LongAdder();
 
@@ -37,6 +38,11 @@ public final class TransportCounts {
     /** Counts a connection that was closed because its peer does not read. */
     public void overflowed() {
         overflows.increment();
+    }
+
+    /** Counts a connection that was closed because too many of its requests waited. */
+    public void requestsOverflowed() {
+        requestOverflows.increment();
     }
 
     /** Counts an oversized reply that was replaced by an error. */
@@ -78,6 +84,10 @@ public final class TransportCounts {
 
     public long malformedFrames() {
         return malformed.sum();
+    }
+
+    public long requestOverflows() {
+        return requestOverflows.sum();
     }
 
     public long overflows() {

@@ -12,6 +12,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -93,6 +94,29 @@ class BinarySessionTest {
         out.json(Json.write(WireClient.request(id, op, fields)));
         session.frame(out.toBytes());
         node.settle();
+    }
+
+    @Test
+    void limitsTheRequestsBehindABlockingRequest() {
+        int limit = SessionSettings.defaults().openRequests() + 65_536;
+        queueBehindBlockingRequest(limit - 1);
+        assertThat(wire.acked).isEmpty();
+        node.settle();
+        assertThat(wire.acked).hasSize(limit - 1);
+        assertThat(wire.closeCode).isZero();
+
+        queueBehindBlockingRequest(limit + 10);
+        assertThat(wire.closeCode).isEqualTo(1008);
+        assertThat(node.connect().ok("monitor.metrics").toString()).contains("requestOverflows=1");
+    }
+
+    private void queueBehindBlockingRequest(int requests) {
+        BinaryWriter out = new BinaryWriter();
+        out.json(Json.write(WireClient.request("create", "queue.create", "queue", "q")));
+        for (int i = 1; i <= requests; i++) {
+            QueueForm.ack(out, i, "unknown");
+        }
+        session.frame(out.toBytes());
     }
 
     @Test

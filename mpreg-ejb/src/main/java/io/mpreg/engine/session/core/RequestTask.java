@@ -19,6 +19,12 @@ record RequestTask(Runnable action, Consumer<Throwable> refusal) implements Runn
     /** Number of requests after which the thread is given back. */
     private static final int PER_TURN = 64;
 
+    /**
+     * Capacity for compact messages that do not count as open requests. It is several times the
+     * number that the Java client keeps in flight.
+     */
+    private static final int MAX_COMPACT = 65_536;
+
     /** Refuses requests for which the workers have no thread. */
     private static final Handler<RequestTask> HANDLER =
             new Handler<>() {
@@ -32,10 +38,13 @@ record RequestTask(Runnable action, Consumer<Throwable> refusal) implements Runn
 
     /**
      * Creates the executor for a session's blocking requests and the requests queued behind them.
-     * {@link RequestAdmission} bounds JSON requests and compact calls.
+     *
+     * @param openRequests the limit that {@link RequestAdmission} applies to JSON requests and
+     *     compact calls
      */
-    static SerialExecutor<RequestTask> inOrder(Executor workers) {
-        return new SerialExecutor<>(workers, PER_TURN, Integer.MAX_VALUE, HANDLER);
+    static SerialExecutor<RequestTask> inOrder(Executor workers, int openRequests) {
+        int capacity = (int) Math.min(Integer.MAX_VALUE, (long) openRequests + MAX_COMPACT);
+        return new SerialExecutor<>(workers, PER_TURN, capacity, HANDLER);
     }
 
     @Override

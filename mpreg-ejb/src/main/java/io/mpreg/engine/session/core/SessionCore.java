@@ -87,7 +87,8 @@ public final class SessionCore {
                         host.connectionMemory(),
                         this::abort);
         this.dialect = dialect;
-        this.blocking = RequestTask.inOrder(host.platform().workers());
+        this.blocking =
+                RequestTask.inOrder(host.platform().workers(), host.settings().openRequests());
         this.requests = new RequestHealth(host);
         this.releaseMemory = releaseMemory;
         this.unregister = unregister;
@@ -173,13 +174,19 @@ public final class SessionCore {
         if (blocking.isIdle()) {
             action.run();
         } else {
-            blocking.offer(new RequestTask(action, refusal));
+            runOnWorker(action, refusal);
         }
     }
 
-    /** Starts work that may block, on a worker, after earlier requests. */
+    /**
+     * Starts work that may block, on a worker, after earlier requests. Ends the session if too many
+     * wait, because refusing one would leave a gap in their order.
+     */
     public void runOnWorker(Runnable action, Consumer<Throwable> refusal) {
-        blocking.offer(new RequestTask(action, refusal));
+        if (!blocking.offer(new RequestTask(action, refusal))) {
+            host.counts().requestsOverflowed();
+            close(CloseCode.POLICY, "too many requests wait behind a blocking request");
+        }
     }
 
     /** Records a frame or a pong for the heartbeat. */
