@@ -83,6 +83,7 @@ public final class Sessions implements AutoCloseable {
         monitor.gauge("transport.health.requestP95Ms", () -> health.read().p95Ms());
         monitor.gauge("transport.health.requestP99Ms", () -> health.read().p99Ms());
         CorrelationTracker<Long> tracker = host.tracker();
+        monitor.gauge("transport.health.invocationMeanMs", tracker::meanLatencyMs);
         monitor.gauge("transport.invocations.open", tracker::open);
         for (CorrelationTracker.Outcome outcome : CorrelationTracker.Outcome.values()) {
             monitor.gauge(

@@ -109,8 +109,13 @@ public final class CorrelationTracker<K> {
         return counts[outcome.ordinal()].sum();
     }
 
+    /** Returns the mean latency of the recent requests in milliseconds, or 0 if there are none. */
+    public double meanLatencyMs() {
+        return history().stream().mapToDouble(Ended::latencyNanos).average().orElse(0) / 1e6;
+    }
+
     /** Returns the recent outcomes, oldest first. */
-    public List<Ended<K>> history() {
+    List<Ended<K>> history() {
         List<Ended<K>> all = new ArrayList<>();
         long end = cursor.get();
         for (long i = Math.max(0, end - history.length()); i < end; i++) {
