@@ -60,6 +60,14 @@
     <arquillian.liberty.support.version>2.1.2</arquillian.liberty.support.version>
     <arquillian.wildfly.version>5.1.0.Final</arquillian.wildfly.version>
 
+    <!-- Static checks. Error Prone 2.42 is the last version that runs on JDK 17. -->
+    <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <javac.lint>-Xlint:-processing</javac.lint>
+    <!-- docs/design-decisions.md says why these checks are off. -->
+    <errorprone.options>-Xep:AnnotateFormatMethod:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:AnnotatedPackages=io.mpreg</errorprone.options>
+    <nullaway.options>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,jakarta.annotation.Resource,jakarta.ejb.EJB,org.jboss.arquillian.test.api.ArquillianResource -XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:HandleTestAssertionLibraries=true</nullaway.options>
+
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
   </properties>
@@ -338,6 +346,32 @@
             </java>
           </configuration>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>0.8.16</version>
+          <configuration>
+            <includes>
+              <include>io/mpreg/engine/**</include>
+            </includes>
+          </configuration>
+          <executions>
+            <execution>
+              <id>agent</id>
+              <goals>
+                <goal>prepare-agent</goal>
+              </goals>
+              <configuration>
+                <propertyName>coverage.agent</propertyName>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -356,4 +390,64 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Error Prone on all code, NullAway on main code; a warning fails the build. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <failOnWarning>true</failOnWarning>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+                <compilerArgs>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                </compilerArgs>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${javac.lint}</arg>
+                      <arg>-Xplugin:ErrorProne ${errorprone.options} ${nullaway.options}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -18,4 +18,18 @@
     <module>liberty</module>
     <module>wildfly</module>
   </modules>
+
+  <profiles>
+    <profile>
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <modules>
+        <module>coverage</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

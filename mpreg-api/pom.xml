@@ -12,6 +12,10 @@
   <name>MPREG :: API</name>
   <description>The client interfaces, the wire codecs and the remote client</description>
 
+  <properties>
+    <javac.lint>-Xlint:all,-processing</javac.lint>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -63,16 +67,22 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.cdi.*</excludePackageNames>
+          <doctitle>MPREG API ${project.version}</doctitle>
+          <windowtitle>MPREG API</windowtitle>
+          <bottom>MPREG ${project.version}</bottom>
+          <doclint>all,-missing</doclint>
+          <quiet>true</quiet>
+        </configuration>
         <executions>
           <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing</arg>
-                <arg>-Werror</arg>
-              </compilerArgs>
-            </configuration>
+            <id>javadoc</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

@@ -13,6 +13,10 @@
   <name>MPREG :: Engine and beans</name>
   <description>The engine, and the beans that run it in a server</description>
 
+  <properties>
+    <javac.lint>-Xlint:all,-processing</javac.lint>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -84,18 +88,14 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing</arg>
-                <arg>-Werror</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>${test.argLine} @{coverage.agent}</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.jacoco</groupId>
+        <artifactId>jacoco-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -13,6 +13,10 @@
   <name>MPREG :: Web</name>
   <description>The WebSocket endpoint and the browser client</description>
 
+  <properties>
+    <javac.lint>-Xlint:all,-processing</javac.lint>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -54,21 +58,6 @@
   <build>
     <finalName>mpreg-web</finalName>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing</arg>
-                <arg>-Werror</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-war-plugin</artifactId>

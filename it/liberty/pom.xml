@@ -65,6 +65,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.jacoco</groupId>
+        <artifactId>jacoco-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -142,6 +146,7 @@
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <arquillian.launch>liberty</arquillian.launch>
+            <server.agent>${coverage.agent}</server.agent>
             <liberty.home>${servers}/wlp</liberty.home>
             <liberty.usr>${project.build.directory}/usr</liberty.usr>
             <mpreg.test.port>${test.port}</mpreg.test.port>

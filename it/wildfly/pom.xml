@@ -65,6 +65,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.jacoco</groupId>
+        <artifactId>jacoco-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -117,6 +121,7 @@
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <arquillian.launch>wildfly</arquillian.launch>
+            <server.agent>${coverage.agent}</server.agent>
             <wildfly.home>${servers}/wildfly-${wildfly.version}</wildfly.home>
             <wildfly.base>${project.build.directory}/base</wildfly.base>
             <wildfly.modules>${project.build.directory}/modules</wildfly.modules>
