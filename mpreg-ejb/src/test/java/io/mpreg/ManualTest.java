@@ -1,0 +1,80 @@
+package io.mpreg;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The manual refers only to pages, sections and classes that exist. */
+class ManualTest {
+
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+    @Test
+    void everyLinkHasItsTarget() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path page : files(".md")) {
+            for (String link : find("]\\((?!https?:)([^)]+)\\)", page)) {
+                String[] parts = link.split("#");
+                Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+                if (!Files.exists(target)
+                        || (parts.length > 1 && !anchors(target).contains(parts[1]))) {
+                    broken.add(ROOT.relativize(page) + ": " + link);
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyClassInTheInternalsExists() throws IOException {
+        Set<String> known = new HashSet<>();
+        for (Path source : files(".java")) {
+            known.addAll(find("(?:class |interface |enum |record |new |[.@(])([A-Z]\\w+)", source));
+        }
+        List<String> unknown = new ArrayList<>();
+        for (Path page : files(".md")) {
+            if (page.startsWith(ROOT.resolve("docs/internals"))) {
+                find("`(?:[a-z]+\\.)*([A-Z][a-z]\\w+)[`.]", page).stream()
+                        .filter(name -> !known.contains(name))
+                        .forEach(name -> unknown.add(page.getFileName() + ": " + name));
+            }
+        }
+        assertThat(unknown).isEmpty();
+    }
+
+    private static List<String> anchors(Path page) throws IOException {
+        return find("(?m)^#+ (.*)$", page).stream()
+                .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
+                .map(title -> title.replace(' ', '-'))
+                .toList();
+    }
+
+    private static List<String> find(String regex, Path file) throws IOException {
+        return Pattern.compile(regex)
+                .matcher(Files.readString(file))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private static List<Path> files(String suffix) throws IOException {
+        try (Stream<Path> all = Files.walk(ROOT)) {
+            List<Path> files =
+                    all.filter(file -> file.toString().endsWith(suffix))
+                            .filter(file -> !ROOT.relativize(file).toString().contains("target/"))
+                            .toList();
+            assertThat(files).isNotEmpty();
+            return files;
+        }
+    }
+}

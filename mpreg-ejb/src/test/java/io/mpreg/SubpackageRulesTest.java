@@ -1,0 +1,78 @@
+package io.mpreg;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The direction of dependencies inside each system of the engine, and its entry points. Code
+ * outside a system uses only its top package and its {@code spi}.
+ */
+@AnalyzeClasses(packages = "io.mpreg", importOptions = ImportOption.DoNotIncludeTests.class)
+class SubpackageRulesTest {
+
+    private static final String ENGINE = "io.mpreg.engine.";
+
+    /** The subpackages of each system. Each one may use only those after it. */
+    private static final Map<String, String> LAYERS =
+            Map.of(
+                    "cache", "cluster cluster.protocol operation region store structure spi",
+                    "journal", "maintenance recovery log segment disk spi",
+                    "pubsub", "publish durable deliver buffer event backlog store spi",
+                    "queue", "live state capacity store spi",
+                    "rpc", "trigger durable run await provider graph spi",
+                    "session", "admin cache queue rpc topic core spi",
+                    "topic", "table",
+                    "transport", "spi");
+
+    /** Implementations of a port, each with the one outside package that constructs it. */
+    private static final Map<String, String> ADAPTERS =
+            Map.of("queue.store", "node", "pubsub.store", "node", "topic.table", "route");
+
+    @ArchTest
+    static void aSubpackageIsUsedOnlyFromAbove(JavaClasses all) {
+        LAYERS.forEach(
+                (system, layers) -> {
+                    List<String> above = new ArrayList<>(List.of(ENGINE + system));
+                    for (String layer : layers.split(" ")) {
+                        String name = system + "." + layer;
+                        above.add(ENGINE + name);
+                        List<String> users = new ArrayList<>(above);
+                        users.add(
+                                layer.equals("spi")
+                                        ? "io.mpreg.."
+                                        : ENGINE + ADAPTERS.getOrDefault(name, name));
+                        classes()
+                                .that()
+                                .resideInAPackage(ENGINE + name)
+                                .should()
+                                .onlyHaveDependentClassesThat()
+                                .resideInAnyPackage(users.toArray(String[]::new))
+                                .check(all);
+                    }
+                });
+    }
+
+    @ArchTest
+    static void everySubpackageHasItsPlaceInTheLayers(JavaClasses all) {
+        all.stream()
+                .map(JavaClass::getPackageName)
+                .distinct()
+                .filter(name -> name.startsWith(ENGINE))
+                .map(name -> name.substring(ENGINE.length()).split("\\.", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(
+                        parts ->
+                                assertThat(LAYERS.getOrDefault(parts[0], "").split(" "))
+                                        .as(parts[0])
+                                        .contains(parts[1]));
+    }
+}
