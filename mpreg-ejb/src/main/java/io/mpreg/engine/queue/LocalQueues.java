@@ -367,6 +367,10 @@ final class LocalQueues implements QueueClient {
             throw MpregRequestException.field(
                     "requiredAcks", "it must be at least 1, was " + message.requiredAcks());
         }
+        if (message.requiredAcks() > 1 && message.guarantee() != Guarantee.QUORUM) {
+            throw MpregRequestException.field(
+                    "requiredAcks", "it needs the guarantee QUORUM, was " + message.guarantee());
+        }
         message.dedupeId().ifPresent(id -> text("dedupeId", id));
         message.orderingKey().ifPresent(key -> text("orderingKey", key));
         QueueArguments.notNegative("delayMs", message.delay());

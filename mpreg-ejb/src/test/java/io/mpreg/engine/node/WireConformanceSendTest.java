@@ -277,4 +277,15 @@ class WireConformanceSendTest {
     private static void ack(WirePeer peer, Map<String, Object> delivery) {
         has(peer.ok("queue.ack", "'delivery':'%s'", delivery.get("delivery")), "'acknowledged':1");
     }
+
+    @Test
+    void refusesRequiredAcksWithoutQuorum() {
+        assertThat(
+                        node.peer()
+                                .error(
+                                        1400,
+                                        "queue.send",
+                                        "'queue':'ra','payload':1,'requiredAcks':2"))
+                .containsEntry("field", "requiredAcks");
+    }
 }
