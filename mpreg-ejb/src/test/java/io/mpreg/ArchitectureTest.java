@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 
-/** Who may depend on whom, as the overview of the internals says. */
+/** The allowed dependencies between packages, as the overview of the internals describes them. */
 @AnalyzeClasses(packages = "io.mpreg", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
@@ -65,6 +65,10 @@ class ArchitectureTest {
             slices().matching("io.mpreg.engine.(*)..").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule subpackagesFormNoCycle =
+            slices().matching("io.mpreg.engine.(**)").should().beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule topicsSeeNoSibling =
             noClasses()
                     .that()
@@ -92,7 +96,9 @@ class ArchitectureTest {
     static final ArchRule queuesKnowAStoreAndNotTheJournal =
             noClasses()
                     .that()
-                    .resideInAPackage("io.mpreg.engine.queue")
+                    .resideInAPackage("io.mpreg.engine.queue..")
+                    .and()
+                    .resideOutsideOfPackage("io.mpreg.engine.queue.store")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.mpreg.engine.journal..");
