@@ -37,7 +37,9 @@ class ManualTest {
 
     @Test
     void everyClassInTheInternalsExists() throws IOException {
-        Set<String> known = new HashSet<>();
+        // HTTP headers and classes of Open Liberty.
+        Set<String> known =
+                new HashSet<>(Set.of("Host", "Upgrade", "WsocConnLink", "ServerEndpointControl"));
         for (Path source : files(".java")) {
             known.addAll(find("(?:class |interface |enum |record |new |[.@(])([A-Z]\\w+)", source));
         }

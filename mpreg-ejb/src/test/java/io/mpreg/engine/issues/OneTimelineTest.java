@@ -12,7 +12,7 @@ import io.mpreg.engine.queue.MemoryStore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a consumer, function or listener caused stood in timelines of their own. */
+/** Messages that a consumer, function or listener sends stay in the timeline of their cause. */
 class OneTimelineTest {
 
     @Test
