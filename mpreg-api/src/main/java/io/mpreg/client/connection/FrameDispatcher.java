@@ -5,19 +5,19 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.Assembly;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PartAssembler;
 import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
-import io.mpreg.wire.bin.Texts;
+import io.mpreg.wire.bin.StringCache;
+import io.mpreg.wire.json.BatchSplitter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
-import io.mpreg.wire.json.JsonPieces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,8 +43,8 @@ final class FrameDispatcher {
     private final InlineEligibility eligibility = new InlineEligibility();
     private final String target;
     private final BooleanSupplier isOpen;
-    private final Assembly parts = new Assembly(MAX_ASSEMBLED_BYTES);
-    private final Texts texts = new Texts();
+    private final PartAssembler parts = new PartAssembler(MAX_ASSEMBLED_BYTES);
+    private final StringCache texts = new StringCache();
 
     /** Replies of the current frame that a callback thread has to complete. */
     private @Nullable ReplyBatch replies;
@@ -83,7 +83,7 @@ final class FrameDispatcher {
         try {
             tree = Json.message(utf8);
         } catch (JsonException e) {
-            JsonPieces.of(utf8).forEach(this::piece);
+            BatchSplitter.of(utf8).forEach(this::piece);
             return;
         }
         if (tree instanceof List<?> batch) {
@@ -101,7 +101,7 @@ final class FrameDispatcher {
             one(Json.message(utf8));
         } catch (JsonException e) {
             PendingRequests.Entry entry =
-                    JsonPieces.text(utf8, "id").map(pending::take).orElse(null);
+                    BatchSplitter.text(utf8, "id").map(pending::take).orElse(null);
             if (entry == null) {
                 logUnhandled(e);
             } else {

@@ -84,12 +84,12 @@ final class FrameQueue {
         int before = filling.size();
         write(request, id, before);
         if (request.needsPackOrSplit(filling.size() - before)) {
-            filling.cut(before);
+            filling.truncate(before);
             addPackedOrSplit(request, request.toBinary(id), id);
         } else if (filling.size() > BATCH_BYTES) {
             if (before > EMPTY) {
                 // Encode it again: it may refer to a message in the previous frame.
-                filling.cut(before);
+                filling.truncate(before);
                 close();
                 write(request, id, filling.size());
             }
@@ -101,7 +101,7 @@ final class FrameQueue {
         try {
             request.write(filling, id);
         } catch (RuntimeException e) {
-            filling.cut(before);
+            filling.truncate(before);
             throw e;
         }
     }
@@ -109,7 +109,7 @@ final class FrameQueue {
     private void added(Request request, int before, long id) {
         if (request.needsPackOrSplit(filling.size() - before)) {
             byte[] message = filling.tail(before);
-            filling.cut(before);
+            filling.truncate(before);
             addPackedOrSplit(request, message, id);
         } else {
             added(before);
@@ -146,7 +146,7 @@ final class FrameQueue {
         }
         if (before > EMPTY) {
             byte[] last = filling.tail(before);
-            filling.cut(before);
+            filling.truncate(before);
             close();
             filling.rest(last);
         }
@@ -176,7 +176,7 @@ final class FrameQueue {
 
     private BinaryWriter body(byte[] payload) {
         BinaryWriter body = new BinaryWriter(FrameHead.MAX_BYTES);
-        body.cut(0);
+        body.truncate(0);
         body.rest(payload);
         return body;
     }

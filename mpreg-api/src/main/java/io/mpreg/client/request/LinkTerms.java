@@ -51,7 +51,7 @@ public record LinkTerms(Set<String> features, int packFrom, long maxBytes) {
 
     /** Returns the largest size that is neither split nor refused. */
     long maxUnsplitBytes() {
-        return Math.min(PartForm.LONG, maxBytes);
+        return Math.min(PartForm.SPLIT_THRESHOLD, maxBytes);
     }
 
     /**

@@ -288,7 +288,7 @@ public final class Request {
     public List<byte[]> packAndSplit(byte[] message, long id) {
         terms.checkSize(op, message.length);
         byte[] packed = terms.packs(message.length) ? PackForm.packed(message) : message;
-        return packed.length > PartForm.LONG && terms.divides()
+        return packed.length > PartForm.SPLIT_THRESHOLD && terms.divides()
                 ? PartForm.split(transfer == 0 ? id << 1 : transfer, packed)
                 : List.of(packed);
     }

@@ -22,8 +22,8 @@ public final class BinaryReader {
 
     private final byte[] in;
     private final int last;
-    private final @Nullable Texts texts;
-    private final LastPush push = new LastPush();
+    private final @Nullable StringCache texts;
+    private final LastReadPush push = new LastReadPush();
     private @Nullable Publication publication;
     private int begin;
     private int at;
@@ -39,7 +39,7 @@ public final class BinaryReader {
     }
 
     /** Reads a whole frame, using the connection's cache of recent strings. */
-    public BinaryReader(byte[] frame, Texts texts) {
+    public BinaryReader(byte[] frame, StringCache texts) {
         this(frame, 0, frame.length, texts);
     }
 
@@ -48,7 +48,7 @@ public final class BinaryReader {
      *
      * @param texts the connection's cache of recent strings, or null
      */
-    public BinaryReader(byte[] array, int from, int to, @Nullable Texts texts) {
+    public BinaryReader(byte[] array, int from, int to, @Nullable StringCache texts) {
         in = array;
         this.texts = texts;
         last = to;
@@ -84,7 +84,7 @@ public final class BinaryReader {
         int type = octet();
         long length = number();
         if (length > last - at) {
-            throw wrong("a message goes beyond the end of the frame");
+            throw malformed("a message goes beyond the end of the frame");
         }
         end = at + (int) length;
         begin = at;
@@ -115,7 +115,7 @@ public final class BinaryReader {
     }
 
     /** Returns the message of a subscription that was read last. */
-    LastPush lastPush() {
+    LastReadPush lastPush() {
         return push;
     }
 
@@ -139,7 +139,7 @@ public final class BinaryReader {
                 return value;
             }
         }
-        throw wrong("a number has more than nine bytes");
+        throw malformed("a number has more than nine bytes");
     }
 
     public Ulid ulid() {
@@ -165,7 +165,7 @@ public final class BinaryReader {
     /** Decodes a range of an array as UTF-8. */
     static String text(byte[] array, int from, int length) {
         String text = new String(array, from, length, StandardCharsets.UTF_8);
-        if (!Utf8.isRead(text, array, from, length)) {
+        if (!Utf8.isDecodedExactly(text, array, from, length)) {
             throw new BinaryException("malformed frame: a text is not UTF-8, at byte " + from);
         }
         return text;
@@ -173,12 +173,12 @@ public final class BinaryReader {
 
     /** Reads a string that is likely to recur, such as a topic. */
     public String name() {
-        Texts lately = texts;
+        StringCache lately = texts;
         if (lately == null) {
             return text();
         }
         int length = length(number());
-        String text = lately.of(in, at, length);
+        String text = lately.decode(in, at, length);
         at += length;
         return text;
     }
@@ -196,7 +196,7 @@ public final class BinaryReader {
     public Headers headers() {
         long count = number();
         if (count > (end - at) >> 1) {
-            throw wrong("there are more headers than bytes for them");
+            throw malformed("there are more headers than bytes for them");
         }
         Map<String, String> values = new HashMap<>();
         for (long i = 0; i < count; i++) {
@@ -223,18 +223,18 @@ public final class BinaryReader {
 
     private int length(long wanted) {
         if (wanted > end - at) {
-            throw wrong("a field goes beyond the end of its message");
+            throw malformed("a field goes beyond the end of its message");
         }
         return (int) wanted;
     }
 
     private void need(int bytes) {
         if (end - at < bytes) {
-            throw wrong("a message ends too early");
+            throw malformed("a message ends too early");
         }
     }
 
-    private BinaryException wrong(String what) {
+    private BinaryException malformed(String what) {
         return new BinaryException("malformed frame: " + what + ", at byte " + at);
     }
 }

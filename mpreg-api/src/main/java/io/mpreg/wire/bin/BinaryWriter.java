@@ -27,10 +27,10 @@ public final class BinaryWriter {
     private int at;
     private int body;
     private final JsonWriter json = new JsonWriter();
-    private final LastLetter lastLetter = new LastLetter();
+    private final LastWrittenPush lastPush = new LastWrittenPush();
     private @Nullable Publication lastPublication;
     private boolean refers;
-    private boolean halved;
+    private boolean loneSurrogate;
 
     /** Creates an empty frame. */
     public BinaryWriter() {
@@ -51,7 +51,7 @@ public final class BinaryWriter {
     /** Begins another frame. */
     public void clear() {
         at = from;
-        forget();
+        clearReferences();
         octet(MessageType.VERSION);
     }
 
@@ -64,8 +64,8 @@ public final class BinaryWriter {
     }
 
     /** Returns the message that the next one may refer to; null if it may refer to none. */
-    @Nullable LastLetter lastLetter() {
-        return refers ? lastLetter : null;
+    @Nullable LastWrittenPush lastPush() {
+        return refers ? lastPush : null;
     }
 
     /** Returns the publication that the next one may refer to; null if there is none. */
@@ -86,16 +86,16 @@ public final class BinaryWriter {
     }
 
     /** Truncates the frame to the given size. */
-    public void cut(int size) {
+    public void truncate(int size) {
         at = from + size;
-        forget();
+        clearReferences();
     }
 
     /*
      * The next message must not refer to an earlier one.
      */
-    private void forget() {
-        lastLetter.clear();
+    private void clearReferences() {
+        lastPush.clear();
         lastPublication = null;
     }
 
@@ -140,7 +140,7 @@ public final class BinaryWriter {
 
     /** Writes a message that holds an object of the JSON protocol. */
     public BinaryWriter json(Consumer<JsonWriter> object) {
-        json.cut(0);
+        json.truncate(0);
         object.accept(json);
         return json(json.toBytes());
     }
@@ -199,9 +199,9 @@ public final class BinaryWriter {
             at = from;
         }
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        if (!Utf8.isWhole(text, utf8)) {
-            halved = true;
-            utf8 = Utf8.legible(text).getBytes(StandardCharsets.UTF_8);
+        if (!Utf8.isEncodedExactly(text, utf8)) {
+            loneSurrogate = true;
+            utf8 = Utf8.replaceLoneSurrogates(text).getBytes(StandardCharsets.UTF_8);
         }
         return number(utf8.length).rest(utf8);
     }
@@ -211,8 +211,8 @@ public final class BinaryWriter {
      * encode.
      */
     public boolean sawLoneSurrogate() {
-        boolean was = halved;
-        halved = false;
+        boolean was = loneSurrogate;
+        loneSurrogate = false;
         return was;
     }
 

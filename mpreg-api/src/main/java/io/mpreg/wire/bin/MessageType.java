@@ -64,7 +64,7 @@ public final class MessageType {
     public static final int PACKED = 18;
 
     /** Padding, used where a longer frame is sent sooner. Readers skip it as an unknown type. */
-    public static final int FILLING = 127;
+    public static final int PADDING = 127;
 
     private MessageType() {}
 }

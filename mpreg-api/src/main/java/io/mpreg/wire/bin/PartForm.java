@@ -12,10 +12,10 @@ import java.util.List;
 public final class PartForm {
 
     /** The size in bytes above which a message is sent in parts. */
-    public static final int LONG = 256 << 10;
+    public static final int SPLIT_THRESHOLD = 256 << 10;
 
     /** The maximum size of a part in bytes. */
-    public static final int MOST = 64 << 10;
+    public static final int MAX_PART_BYTES = 64 << 10;
 
     private static final int FIRST = 1;
     private static final int LAST = 2;
@@ -44,7 +44,7 @@ public final class PartForm {
      */
     public static int part(
             BinaryWriter out, long transfer, byte[] array, int begin, int end, int at) {
-        int next = Math.min(end, at + MOST);
+        int next = Math.min(end, at + MAX_PART_BYTES);
         boolean first = at == begin;
         out.begin(MessageType.PART)
                 .number(transfer)

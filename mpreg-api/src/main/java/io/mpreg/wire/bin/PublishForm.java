@@ -31,7 +31,7 @@ public final class PublishForm {
     private static final int TAKES_RUNS = 16;
     private static final int REFERS = 32;
     private static final int HAS_CORRELATION = 1;
-    private static final int HAS_KEEPERS = 2;
+    private static final int HAS_STORES = 2;
     private static final int IS_DUPLICATE = 4;
     private static final int IS_REPLAYED = 1;
     private static final int IS_LIKE = 8;
@@ -147,7 +147,7 @@ public final class PublishForm {
                 .number(id)
                 .octet(
                         (correlation.isPresent() ? HAS_CORRELATION : 0)
-                                | (kept ? HAS_KEEPERS : 0)
+                                | (kept ? HAS_STORES : 0)
                                 | (receipt.duplicate() ? IS_DUPLICATE : 0))
                 .ulid(receipt.messageId())
                 .number(receipt.matched());
@@ -216,7 +216,7 @@ public final class PublishForm {
                         id,
                         (flags & HAS_CORRELATION) != 0 ? Optional.of(in.text()) : Optional.empty(),
                         matched);
-        boolean kept = (flags & HAS_KEEPERS) != 0;
+        boolean kept = (flags & HAS_STORES) != 0;
         boolean duplicate = (flags & IS_DUPLICATE) != 0;
         return kept || duplicate
                 ? receipt.keptBy(
@@ -225,10 +225,10 @@ public final class PublishForm {
     }
 
     /** Writes a message for one or more subscriptions of one client. */
-    public static void letter(BinaryWriter out, List<String> subscriptions, Letter message) {
+    public static void push(BinaryWriter out, List<String> subscriptions, PushedMessage message) {
         int type = subscriptions.size() == 1 ? MessageType.MESSAGE : MessageType.MESSAGES;
 
-        LastLetter last = out.lastLetter();
+        LastWrittenPush last = out.lastPush();
         boolean like = last != null && last.isLike(subscriptions, message);
         boolean next = like && last != null && last.isBefore(message);
         boolean headed = !like && !message.headers().values().isEmpty();
@@ -285,7 +285,7 @@ public final class PublishForm {
      */
     public static Shared shared(BinaryReader in, int type) {
         int flags = in.octet();
-        LastPush last = in.lastPush();
+        LastReadPush last = in.lastPush();
         last.reading();
         boolean like = (flags & IS_LIKE) != 0;
         boolean next = (flags & IS_NEXT) != 0;

@@ -107,7 +107,7 @@ public final class Json {
      * @throws JsonException naming the part that does not fit
      */
     public static byte[] fitted(byte[] utf8, JsonShape shape) {
-        return new JsonFitting(utf8).of(shape);
+        return new ShapeFitter(utf8).of(shape);
     }
 
     /** Writes a value as UTF-8. */

@@ -51,7 +51,7 @@ class JsonReader extends JsonScanner {
         if (!begin(']')) {
             do {
                 items.add(slice());
-            } while (goesOn(']'));
+            } while (nextItem(']'));
         }
         finish();
         return items;
@@ -68,7 +68,7 @@ class JsonReader extends JsonScanner {
             do {
                 String name = name();
                 fields.put(name, slice());
-            } while (goesOn('}'));
+            } while (nextItem('}'));
         }
         finish();
         return fields;
@@ -117,7 +117,7 @@ class JsonReader extends JsonScanner {
         do {
             String name = name();
             object.put(name, outermost ? field(name) : value());
-        } while (goesOn('}'));
+        } while (nextItem('}'));
         depth--;
         return object;
     }
@@ -137,7 +137,7 @@ class JsonReader extends JsonScanner {
         }
         do {
             array.add(value());
-        } while (goesOn(']'));
+        } while (nextItem(']'));
         depth--;
         return array;
     }
@@ -159,7 +159,7 @@ class JsonReader extends JsonScanner {
             start = at;
             plain();
         }
-        if (!raw.isEmpty() && Utf8.hasHalf(text)) {
+        if (!raw.isEmpty() && Utf8.hasLoneSurrogate(text)) {
             // Payloads pass through unchanged, but a name or id must be encodable in UTF-8.
             throw new JsonException("a string has a lone surrogate, at byte " + at);
         }

@@ -63,7 +63,7 @@ class JsonScanner {
                 colon();
             }
             skip();
-        } while (goesOn(last));
+        } while (nextItem(last));
         depth--;
     }
 
@@ -83,7 +83,7 @@ class JsonScanner {
     }
 
     /** Skips the comma before the next item, or over the end. */
-    final boolean goesOn(char last) {
+    final boolean nextItem(char last) {
         skipSpace();
         int next = peek();
         if (next != ',' && next != last) {

@@ -47,7 +47,7 @@ public final class JsonWriter {
     }
 
     /** Truncates the output to the given size. */
-    public void cut(int size) {
+    public void truncate(int size) {
         at = size;
     }
 
@@ -191,7 +191,7 @@ public final class JsonWriter {
             i++;
         }
         if (i < length) {
-            others(text, i);
+            nonAscii(text, i);
         }
         put('"');
     }
@@ -199,7 +199,7 @@ public final class JsonWriter {
     /*
      * Writes the rest of a string, from the first character that needs more than one byte.
      */
-    private void others(String text, int from) {
+    private void nonAscii(String text, int from) {
         for (int i = from; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < 0x20 || c == '"' || c == '\\') {
@@ -222,7 +222,7 @@ public final class JsonWriter {
                 put(0x80 | (point >> 6 & 0x3F));
                 put(0x80 | (point & 0x3F));
             } else {
-                half(c);
+                loneSurrogate(c);
             }
         }
     }
@@ -230,7 +230,7 @@ public final class JsonWriter {
     /*
      * Escapes a lone surrogate, which UTF-8 cannot encode.
      */
-    private void half(char c) {
+    private void loneSurrogate(char c) {
         plain("\\u");
         for (int shift = 12; shift >= 0; shift -= 4) {
             put(HEX[c >> shift & 15]);

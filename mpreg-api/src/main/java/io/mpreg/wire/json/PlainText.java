@@ -11,7 +11,7 @@ final class PlainText {
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final long ONES = 0x0101010101010101L;
-    private static final long TOPS = 0x8080808080808080L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private PlainText() {}
 
@@ -35,7 +35,7 @@ final class PlainText {
         int at = 0;
         for (; at + Long.BYTES <= utf8.length; at += Long.BYTES) {
             long mark = (long) LONGS.get(utf8, at) ^ '?' * ONES;
-            if ((mark - ONES & ~mark & TOPS) != 0) {
+            if ((mark - ONES & ~mark & HIGH_BITS) != 0) {
                 return true;
             }
         }
@@ -53,7 +53,7 @@ final class PlainText {
         for (; at + Long.BYTES <= utf8.length; at += Long.BYTES) {
             long word = (long) LONGS.get(utf8, at);
             long mark = word ^ '?' * ONES;
-            if ((special(word) | (mark - ONES & ~mark & TOPS)) != 0) {
+            if ((special(word) | (mark - ONES & ~mark & HIGH_BITS)) != 0) {
                 return false;
             }
         }
@@ -69,7 +69,7 @@ final class PlainText {
     private static boolean isSpecial(long word) {
         long quote = word ^ '"' * ONES;
         long slash = word ^ '\\' * ONES;
-        return ((word | word - ' ' * ONES | quote - ONES | slash - ONES) & TOPS) != 0;
+        return ((word | word - ' ' * ONES | quote - ONES | slash - ONES) & HIGH_BITS) != 0;
     }
 
     /*
@@ -79,10 +79,10 @@ final class PlainText {
         long quote = word ^ '"' * ONES;
         long slash = word ^ '\\' * ONES;
         // Fast path: in plain ASCII none of the subtractions borrows.
-        if (((word | word - ' ' * ONES | quote - ONES | slash - ONES) & TOPS) == 0) {
+        if (((word | word - ' ' * ONES | quote - ONES | slash - ONES) & HIGH_BITS) == 0) {
             return 0;
         }
         return ((word - ' ' * ONES & ~word) | (quote - ONES & ~quote) | (slash - ONES & ~slash))
-                & TOPS;
+                & HIGH_BITS;
     }
 }

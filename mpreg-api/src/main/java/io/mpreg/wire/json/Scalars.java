@@ -35,13 +35,13 @@ public final class Scalars {
                     short.class, BigDecimal::shortValueExact,
                     int.class, BigDecimal::intValueExact,
                     long.class, BigDecimal::longValueExact,
-                    float.class, Scalars::floating,
-                    double.class, Scalars::doubling,
+                    float.class, Scalars::toFloat,
+                    double.class, Scalars::toDouble,
                     BigDecimal.class, number -> number,
                     BigInteger.class, BigDecimal::toBigIntegerExact);
 
     /** Floating values that JSON lacks and programs exchange as strings. */
-    private static final Set<String> BEYOND = Set.of("NaN", "Infinity", "-Infinity");
+    private static final Set<String> NON_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
     private Scalars() {}
 
@@ -98,7 +98,7 @@ public final class Scalars {
         } else if (scalar instanceof Long given) {
             decimal = BigDecimal.valueOf(given);
         } else if (scalar instanceof String text) {
-            if (BEYOND.contains(text) && (type == double.class || type == float.class)) {
+            if (NON_FINITE.contains(text) && (type == double.class || type == float.class)) {
                 return type == double.class ? (Object) Double.valueOf(text) : Float.valueOf(text);
             }
             decimal = decimal(text, type);
@@ -130,7 +130,7 @@ public final class Scalars {
         throw wrong(text, type, ", it is too long");
     }
 
-    private static Object floating(BigDecimal number) {
+    private static Object toFloat(BigDecimal number) {
         float value = number.floatValue();
         if (Float.isInfinite(value)) {
             throw new ArithmeticException();
@@ -138,7 +138,7 @@ public final class Scalars {
         return value;
     }
 
-    private static Object doubling(BigDecimal number) {
+    private static Object toDouble(BigDecimal number) {
         double value = number.doubleValue();
         if (Double.isInfinite(value)) {
             throw new ArithmeticException();

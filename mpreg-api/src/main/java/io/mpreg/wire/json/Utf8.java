@@ -9,15 +9,15 @@ import java.nio.charset.StandardCharsets;
  */
 public final class Utf8 {
 
-    private static final char LOST = '\uFFFD';
+    private static final char REPLACEMENT = '\uFFFD';
 
     private Utf8() {}
 
     /**
      * Returns whether the JDK decoded the bytes to this string without replacing malformed input.
      */
-    public static boolean isRead(String text, byte[] bytes, int from, int length) {
-        return text.indexOf(LOST) < 0 || isValid(bytes, from, from + length);
+    public static boolean isDecodedExactly(String text, byte[] bytes, int from, int length) {
+        return text.indexOf(REPLACEMENT) < 0 || isValid(bytes, from, from + length);
     }
 
     /** Returns whether a range of an array is valid UTF-8. */
@@ -55,7 +55,7 @@ public final class Utf8 {
     }
 
     /** Returns whether a string has a lone surrogate, which UTF-8 cannot encode. */
-    public static boolean hasHalf(CharSequence text) {
+    public static boolean hasLoneSurrogate(CharSequence text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {
@@ -73,15 +73,19 @@ public final class Utf8 {
      * Returns whether the JDK encoded a string without replacing a lone surrogate by a question
      * mark.
      */
-    public static boolean isWhole(String text, byte[] utf8) {
-        return !PlainText.hasQuestionMark(utf8) || !hasHalf(text);
+    public static boolean isEncodedExactly(String text, byte[] utf8) {
+        return !PlainText.hasQuestionMark(utf8) || !hasLoneSurrogate(text);
     }
 
     /** Replaces lone surrogates by the replacement character, for display. */
-    public static String legible(String text) {
+    public static String replaceLoneSurrogates(String text) {
         StringBuilder whole = new StringBuilder(text.length());
         text.codePoints()
-                .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE ? LOST : c)
+                .map(
+                        c ->
+                                c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE
+                                        ? REPLACEMENT
+                                        : c)
                 .forEach(whole::appendCodePoint);
         return whole.toString();
     }
@@ -89,7 +93,7 @@ public final class Utf8 {
     /** Encodes a JSON text as UTF-8, escaping lone surrogates. */
     public static byte[] ofJson(String json) {
         byte[] utf8 = json.getBytes(StandardCharsets.UTF_8);
-        if (isWhole(json, utf8)) {
+        if (isEncodedExactly(json, utf8)) {
             return utf8;
         }
         StringBuilder escaped = new StringBuilder(json.length() + 16);

@@ -186,7 +186,7 @@ class PublishFormTest {
                     int size = out.size();
                     out.json(new byte[] {'1'});
                     if (random.nextBoolean()) {
-                        out.cut(size);
+                        out.truncate(size);
                         continue;
                     }
                     plain.json(new byte[] {'1'});
@@ -341,7 +341,7 @@ class PublishFormTest {
 
     @Test
     void textsThatComeAgainAreTheSame() {
-        Texts texts = new Texts();
+        StringCache texts = new StringCache();
         Random random = new Random(6);
         for (int i = 0; i < 20_000; i++) {
             String text =

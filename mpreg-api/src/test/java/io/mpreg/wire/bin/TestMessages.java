@@ -15,11 +15,11 @@ public final class TestMessages {
     }
 
     public static void write(BinaryWriter out, List<String> subscriptions, Message<?> message) {
-        PublishForm.letter(out, subscriptions, new Of(message));
+        PublishForm.push(out, subscriptions, new Of(message));
     }
 
     /** An adapter for a message of the API. */
-    record Of(Message<?> message) implements Letter {
+    record Of(Message<?> message) implements PushedMessage {
 
         @Override
         public Ulid id() {

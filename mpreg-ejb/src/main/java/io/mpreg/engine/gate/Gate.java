@@ -83,7 +83,8 @@ public final class Gate {
             characters += header.getKey().length() + header.getValue().length();
             // Remote headers were decoded from UTF-8, which cannot hold a lone surrogate.
             if (caller.origin() != Caller.Origin.REMOTE
-                    && (Utf8.hasHalf(header.getKey()) || Utf8.hasHalf(header.getValue()))) {
+                    && (Utf8.hasLoneSurrogate(header.getKey())
+                            || Utf8.hasLoneSurrogate(header.getValue()))) {
                 throw MpregRequestException.field(
                         "headers", "'" + header.getKey() + "' has half a character");
             }

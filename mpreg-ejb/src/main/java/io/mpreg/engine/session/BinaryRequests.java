@@ -11,17 +11,17 @@ import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.session.topic.PublishRun;
 import io.mpreg.engine.session.topic.TopicOperations;
-import io.mpreg.wire.bin.Assembly;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PartAssembler;
 import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
-import io.mpreg.wire.bin.Texts;
+import io.mpreg.wire.bin.StringCache;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,10 +43,10 @@ final class BinaryRequests {
     private final SessionHandlers handlers;
     private final JsonRequests json;
     private final InputMemory held;
-    private @Nullable Assembly parts;
+    private @Nullable PartAssembler parts;
 
     /** Created for the first frame. Thread-safe. */
-    private volatile @Nullable Texts texts;
+    private volatile @Nullable StringCache texts;
 
     BinaryRequests(SessionCore session, SessionHandlers handlers, JsonRequests json) {
         this.session = session;
@@ -106,10 +106,10 @@ final class BinaryRequests {
         refuse(new PartForm.Head(type, in.head()), why);
     }
 
-    private Texts texts() {
-        Texts made = texts;
+    private StringCache texts() {
+        StringCache made = texts;
         if (made == null) {
-            made = new Texts();
+            made = new StringCache();
             texts = made;
         }
         return made;
@@ -227,10 +227,10 @@ final class BinaryRequests {
         }
     }
 
-    private Assembly parts() {
-        Assembly known = parts;
+    private PartAssembler parts() {
+        PartAssembler known = parts;
         if (known == null) {
-            known = new Assembly(maxMessageBytes(), MAX_ASSEMBLIES * maxMessageBytes());
+            known = new PartAssembler(maxMessageBytes(), MAX_ASSEMBLIES * maxMessageBytes());
             parts = known;
         }
         return known;

@@ -5,9 +5,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.wire.json.BatchSplitter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
-import io.mpreg.wire.json.JsonPieces;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class JsonRequests {
             tree = Json.parse(utf8, RAW);
         } catch (JsonException e) {
             boolean any = false;
-            for (byte[] piece : JsonPieces.of(utf8)) {
+            for (byte[] piece : BatchSplitter.of(utf8)) {
                 any |= !session.isClosed() && decodeAlone(piece);
             }
             session.countFrame(any);
@@ -67,13 +67,13 @@ final class JsonRequests {
     void skipped(byte[] prefix, MpregException why) {
         int start = Math.min(prefix.length, PREFIX_BYTES);
         boolean any = false;
-        for (byte[] piece : JsonPieces.of(Arrays.copyOf(prefix, start))) {
+        for (byte[] piece : BatchSplitter.of(Arrays.copyOf(prefix, start))) {
             Optional<String> id =
-                    JsonPieces.text(piece, "id")
+                    BatchSplitter.text(piece, "id")
                             .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
             if (id.isPresent()) {
                 any = true;
-                session.sendError(why, id.get(), JsonPieces.text(piece, "op").orElse(""));
+                session.sendError(why, id.get(), BatchSplitter.text(piece, "op").orElse(""));
             }
         }
         if (!any) {
@@ -92,9 +92,9 @@ final class JsonRequests {
                     MpregRequestException.field(
                             e.place().isEmpty() ? "frame" : e.place(), e.reason());
             Optional<String> id =
-                    JsonPieces.text(utf8, "id")
+                    BatchSplitter.text(utf8, "id")
                             .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
-            String op = JsonPieces.text(utf8, "op").orElse("");
+            String op = BatchSplitter.text(utf8, "op").orElse("");
             session.sendError(failure, id.orElse(null), RequestFields.shortened(op));
             return id.isPresent() && !op.isEmpty();
         }

@@ -26,7 +26,7 @@ final class BinaryFraming implements Framing {
         }
         byte[] packed = PackForm.pack(out.array(), begin, out.size());
         if (packed != null) {
-            out.cut(begin);
+            out.truncate(begin);
             out.rest(packed);
         }
     }

@@ -147,7 +147,7 @@ final class FramePlanner {
         Outgoing message;
         while ((message = from.get(from.head())) != null) {
             int size = message.size();
-            if (peer.parts() && size > PartForm.LONG) {
+            if (peer.parts() && size > PartForm.SPLIT_THRESHOLD) {
                 if (splitting == null) {
                     splitting = new LongMessage(message, ++transfers, peer.packFrom());
                     from.removeFirst();

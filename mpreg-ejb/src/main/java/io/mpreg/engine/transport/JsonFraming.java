@@ -14,7 +14,7 @@ final class JsonFraming implements Framing {
     @Override
     public byte[] frame(List<Outgoing> messages) {
         JsonWriter out = buffer == null ? new JsonWriter() : buffer;
-        out.cut(0);
+        out.truncate(0);
         for (int i = 0; i < messages.size(); i++) {
             out.raw(i == 0 ? '[' : ',');
             messages.get(i).write(out);

@@ -42,7 +42,7 @@ final class LongMessage implements Outgoing {
     /** Returns the size of one part. */
     @Override
     public int size() {
-        return PartForm.MOST;
+        return PartForm.MAX_PART_BYTES;
     }
 
     @Override

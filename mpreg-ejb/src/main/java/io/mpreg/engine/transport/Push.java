@@ -6,8 +6,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.Letter;
 import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PushedMessage;
 import io.mpreg.wire.json.JsonWriter;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.List;
  * <p><b>Threads.</b> Recipients join under the outbox lock; afterwards only the sending thread uses
  * it.
  */
-final class Push implements Outgoing, Letter {
+final class Push implements Outgoing, PushedMessage {
 
     private final UnifiedMessage message;
     private final boolean replayed;
@@ -90,7 +90,7 @@ final class Push implements Outgoing, Letter {
     public void write(BinaryWriter out) {
         boolean all = count == 1 || recipients.allWant(message, count);
         List<String> ids = all ? recipients.ids(count) : recipients.idsWanting(message, count);
-        PublishForm.letter(out, ids, this);
+        PublishForm.push(out, ids, this);
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.transport.spi.Channel;
-import io.mpreg.wire.bin.Assembly;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
@@ -15,6 +14,7 @@ import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PartAssembler;
 import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.json.Json;
@@ -38,7 +38,7 @@ class LongMessageTest {
 
     /** A client that completes sends immediately or on demand. */
     private final class Wire implements Channel {
-        private final Assembly parts = new Assembly(32 << 20);
+        private final PartAssembler parts = new PartAssembler(32 << 20);
         private final List<Integer> types = new ArrayList<>();
         private final List<Map<?, ?>> objects = new ArrayList<>();
         private final List<PublishForm.Pushed> messages = new ArrayList<>();
@@ -160,7 +160,7 @@ class LongMessageTest {
         assertThat(client.messages).hasSize(1);
         assertThat(client.messages.get(0).message().payload()).isEqualTo(payload);
         assertThat(client.types).contains(MessageType.PART, MessageType.PUBLISHED);
-        assertThat(client.longest).isLessThan(3 * PartForm.MOST);
+        assertThat(client.longest).isLessThan(3 * PartForm.MAX_PART_BYTES);
     }
 
     @Test
@@ -174,7 +174,8 @@ class LongMessageTest {
         Payload value = payload(3, SIZE);
         provider.sayInParts(1, out -> InvokeForm.returned(out, number, value));
         assertThat(client.results.get(0).value()).contains(value);
-        assertThat(Math.max(client.longest, provider.longest)).isLessThan(3 * PartForm.MOST);
+        assertThat(Math.max(client.longest, provider.longest))
+                .isLessThan(3 * PartForm.MAX_PART_BYTES);
     }
 
     @Test
@@ -206,7 +207,7 @@ class LongMessageTest {
             node.settle();
             rounds++;
         }
-        assertThat(rounds).isGreaterThan(SIZE / PartForm.MOST);
+        assertThat(rounds).isGreaterThan(SIZE / PartForm.MAX_PART_BYTES);
         assertThat(client.messages)
                 .extracting(pushed -> pushed.message().payload().size())
                 .containsExactly(SIZE, 1);

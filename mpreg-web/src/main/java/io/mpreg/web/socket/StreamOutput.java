@@ -305,7 +305,7 @@ final class StreamOutput implements WriteListener {
         byte[] frame = Arrays.copyOf(FrameHead.of(Opcode.BINARY, bytes - head), bytes);
         int length = bytes - head - 2 - LENGTH_BYTES;
         frame[head] = MessageType.VERSION;
-        frame[head + 1] = MessageType.FILLING;
+        frame[head + 1] = MessageType.PADDING;
         for (int i = 0; i < LENGTH_BYTES; i++) {
             int more = i < LENGTH_BYTES - 1 ? 0x80 : 0;
             frame[head + 2 + i] = (byte) ((length >>> (7 * i) & 0x7F) | more);

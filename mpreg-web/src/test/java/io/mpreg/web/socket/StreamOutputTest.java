@@ -246,7 +246,7 @@ class StreamOutputTest {
             int length = head == 2 ? frame[1] : (frame[2] & 0xFF) << Byte.SIZE | (frame[3] & 0xFF);
             assertThat(length).isEqualTo(bytes - head);
             BinaryReader in = new BinaryReader(Arrays.copyOfRange(frame, head, bytes));
-            assertThat(in.next()).isEqualTo(MessageType.FILLING);
+            assertThat(in.next()).isEqualTo(MessageType.PADDING);
             assertThat(in.next()).isNegative();
         }
     }
@@ -292,7 +292,7 @@ class StreamOutputTest {
             }
         } else if (opcode != Opcode.BINARY) {
             controls.add(opcode);
-        } else if (payload.length < 2 || payload[1] != MessageType.FILLING || payload[0] != 1) {
+        } else if (payload.length < 2 || payload[1] != MessageType.PADDING || payload[0] != 1) {
             received.add(payload);
         } else {
             filled++;

@@ -163,11 +163,11 @@ public final class PendingReply implements Outgoing {
             writeReply(out);
             int written = out.size() - from;
             if (written > session.host().settings().maxReply()) {
-                out.cut(from);
+                out.truncate(from);
                 writeError(out, id, session.replies().tooLong(op, written), op);
             }
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            out.cut(from);
+            out.truncate(from);
             writeError(out, id, session.host().failures().toClientError(e, op), op);
         }
     }

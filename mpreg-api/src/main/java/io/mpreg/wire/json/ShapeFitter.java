@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a text with a shape, without making a tree of it. <b>Not</b> thread-safe. */
-final class JsonFitting extends JsonReader {
+final class ShapeFitter extends JsonReader {
 
     private @Nullable ByteArrayOutputStream out;
     private int copied;
 
-    JsonFitting(byte[] in) {
+    ShapeFitter(byte[] in) {
         super(in, Json.MAX_DEPTH);
     }
 
@@ -49,7 +49,7 @@ final class JsonFitting extends JsonReader {
             } catch (JsonException e) {
                 throw e.in(name);
             }
-        } while (goesOn('}'));
+        } while (nextItem('}'));
         depth--;
     }
 
@@ -66,7 +66,7 @@ final class JsonFitting extends JsonReader {
                 throw e.in(index);
             }
             index++;
-        } while (goesOn(']'));
+        } while (nextItem(']'));
         depth--;
     }
 

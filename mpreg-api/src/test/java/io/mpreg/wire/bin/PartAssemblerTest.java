@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class AssemblyTest {
+class PartAssemblerTest {
 
     private static final long MOST = 1 << 20;
 
-    private final Assembly assembly = new Assembly(MOST);
+    private final PartAssembler assembler = new PartAssembler(MOST);
 
     private static byte[] message(Random random, int length) {
         byte[] message = new byte[length];
@@ -57,7 +57,7 @@ class AssemblyTest {
             while (whole < messages.size()) {
                 int next = random.nextInt(messages.size());
                 PartForm.Part part = waiting.get(next).poll();
-                byte[] frame = part == null ? null : assembly.take(part);
+                byte[] frame = part == null ? null : assembler.take(part);
                 if (frame != null) {
                     whole++;
                     assertThat(frame[0]).isEqualTo((byte) MessageType.VERSION);
@@ -66,34 +66,34 @@ class AssemblyTest {
                             .isEqualTo(messages.get(next));
                 }
             }
-            assertThat(assembly.held()).isZero();
+            assertThat(assembler.allocatedBytes()).isZero();
         }
     }
 
     @Test
     void anOversizedMessageIsRefusedWithItsFirstPart() {
-        assertThatThrownBy(() -> assembly.take(part(1, true, false, 10, (int) MOST + 1)))
+        assertThatThrownBy(() -> assembler.take(part(1, true, false, 10, (int) MOST + 1)))
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.PAYLOAD_TOO_LARGE));
-        assertThat(assembly.take(part(1, false, true, 10))).isNull();
-        assertThat(assembly.held()).isZero();
+        assertThat(assembler.take(part(1, false, true, 10))).isNull();
+        assertThat(assembler.allocatedBytes()).isZero();
     }
 
     @Test
     void memoryGrowsWithWhatHasCome() {
-        assembly.take(part(1, true, false, 10, (int) MOST));
-        assertThat(assembly.held()).isLessThan(2 * PartForm.MOST);
+        assembler.take(part(1, true, false, 10, (int) MOST));
+        assertThat(assembler.allocatedBytes()).isLessThan(2 * PartForm.MAX_PART_BYTES);
     }
 
     @Test
     void thoseUnderWayAreBoundedTogether() {
-        assembly.take(part(1, true, false, 10, (int) MOST - 10));
-        assertThatThrownBy(() -> assembly.take(part(2, true, false, 10, 20)))
+        assembler.take(part(1, true, false, 10, (int) MOST - 10));
+        assertThatThrownBy(() -> assembler.take(part(2, true, false, 10, 20)))
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.LIMIT_REACHED));
-        Assembly other = new Assembly(MOST);
+        PartAssembler other = new PartAssembler(MOST);
         for (int i = 0; i < 4; i++) {
             other.take(part(i, true, false, 1, 2));
         }
@@ -107,18 +107,18 @@ class AssemblyTest {
 
     @Test
     void partsThatDoNotFitAreBroken() {
-        assembly.take(part(1, true, false, 10, 20));
-        assertThatThrownBy(() -> assembly.take(part(1, true, false, 10, 20)))
+        assembler.take(part(1, true, false, 10, 20));
+        assertThatThrownBy(() -> assembler.take(part(1, true, false, 10, 20)))
                 .isInstanceOf(BinaryException.class);
-        assertThatThrownBy(() -> assembly.take(part(1, false, false, 11)))
+        assertThatThrownBy(() -> assembler.take(part(1, false, false, 11)))
                 .isInstanceOf(BinaryException.class);
-        assertThat(assembly.take(part(1, false, true, 10))).isNull();
-        assembly.take(part(2, true, false, 10, 20));
-        assertThatThrownBy(() -> assembly.take(part(2, false, true, 9)))
+        assertThat(assembler.take(part(1, false, true, 10))).isNull();
+        assembler.take(part(2, true, false, 10, 20));
+        assertThatThrownBy(() -> assembler.take(part(2, false, true, 9)))
                 .isInstanceOf(BinaryException.class);
-        assertThatThrownBy(() -> assembly.take(part(3, true, true, 5, 4)))
+        assertThatThrownBy(() -> assembler.take(part(3, true, true, 5, 4)))
                 .isInstanceOf(BinaryException.class);
-        assertThat(assembly.held()).isZero();
+        assertThat(assembler.allocatedBytes()).isZero();
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
-public final class Assembly {
+public final class PartAssembler {
 
     private static final int MAX_TRANSFERS = 4;
 
@@ -24,21 +24,21 @@ public final class Assembly {
     private long announced;
 
     /**
-     * Creates an assembly.
+     * Creates an assembler.
      *
      * @param maxBytes the size limit of all messages in flight together
      */
-    public Assembly(long maxBytes) {
+    public PartAssembler(long maxBytes) {
         this(maxBytes, maxBytes);
     }
 
     /**
-     * Creates an assembly.
+     * Creates an assembler.
      *
      * @param maxBytes the size limit of one message
      * @param maxTogether the size limit of all messages in flight together
      */
-    public Assembly(long maxBytes, long maxTogether) {
+    public PartAssembler(long maxBytes, long maxTogether) {
         this.maxBytes = maxBytes;
         this.maxTogether = maxTogether;
     }
@@ -51,7 +51,7 @@ public final class Assembly {
 
         Transfer(int total) {
             this.total = total;
-            this.frame = new byte[1 + Math.min(total, PartForm.MOST)];
+            this.frame = new byte[1 + Math.min(total, PartForm.MAX_PART_BYTES)];
             frame[0] = MessageType.VERSION;
         }
 
@@ -137,7 +137,7 @@ public final class Assembly {
     }
 
     /** Returns the bytes held for messages in flight. */
-    public long held() {
+    long allocatedBytes() {
         long held = 0;
         for (Transfer transfer : transfers.values()) {
             held += transfer.frame.length;

@@ -9,24 +9,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
-final class LastLetter {
+final class LastWrittenPush {
 
     private List<String> subscriptions = List.of();
-    private @Nullable Letter letter;
+    private @Nullable PushedMessage message;
 
     void clear() {
-        letter = null;
+        message = null;
         subscriptions = List.of();
     }
 
-    void set(List<String> to, Letter last) {
+    void set(List<String> to, PushedMessage last) {
         subscriptions = to;
-        letter = last;
+        message = last;
     }
 
     /** Returns whether the next message has the same subscriptions, topic and headers. */
-    boolean isLike(List<String> to, Letter next) {
-        Letter last = letter;
+    boolean isLike(List<String> to, PushedMessage next) {
+        PushedMessage last = message;
         return last != null
                 && last.topic().equals(next.topic())
                 && last.headers().equals(next.headers())
@@ -34,8 +34,8 @@ final class LastLetter {
     }
 
     /** Returns whether the next message has the following id and the same timestamp. */
-    boolean isBefore(Letter next) {
-        Letter last = letter;
+    boolean isBefore(PushedMessage next) {
+        PushedMessage last = message;
         if (last == null) {
             return false;
         }

@@ -12,13 +12,13 @@ import java.util.Optional;
  *
  * <p><b>Threads.</b> Stateless.
  */
-public final class JsonPieces {
+public final class BatchSplitter {
 
-    private JsonPieces() {}
+    private BatchSplitter() {}
 
     /** Returns the text of each item of an array, or the whole text if it is not an array. */
     public static List<byte[]> of(byte[] frame) {
-        int at = behindSpace(frame, 0);
+        int at = skipSpace(frame, 0);
         if (at == frame.length || frame[at] != '[') {
             return List.of(frame);
         }
@@ -56,10 +56,10 @@ public final class JsonPieces {
                 depth--;
             } else if (sign == '"') {
                 int end = quoteEnd(object, at);
-                int colon = behindSpace(object, end + 1);
+                int colon = skipSpace(object, end + 1);
                 boolean isName = colon < object.length && object[colon] == ':';
                 if (depth == 1 && isName && read(object, at, end).equals(Optional.of(field))) {
-                    int value = behindSpace(object, colon + 1);
+                    int value = skipSpace(object, colon + 1);
                     return value < object.length && object[value] == '"'
                             ? read(object, value, quoteEnd(object, value))
                             : Optional.empty();
@@ -87,7 +87,7 @@ public final class JsonPieces {
         return at;
     }
 
-    private static int behindSpace(byte[] text, int from) {
+    private static int skipSpace(byte[] text, int from) {
         int at = from;
         while (at < text.length && text[at] <= ' ' && text[at] >= 0) {
             at++;

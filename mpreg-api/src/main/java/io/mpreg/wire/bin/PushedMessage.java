@@ -5,7 +5,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 
 /** The fields of a message that are written for its subscriptions. */
-public interface Letter {
+public interface PushedMessage {
 
     Ulid id();
 

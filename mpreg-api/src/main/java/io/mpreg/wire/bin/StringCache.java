@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. Strings with the same slot evict each
  * other.
  */
-public final class Texts {
+public final class StringCache {
 
     private static final int SLOTS = 64;
     private static final int MAX_LENGTH = 256;
@@ -26,23 +26,23 @@ public final class Texts {
     private record Known(byte[] utf8, String text) {}
 
     /** Decodes a range of an array as UTF-8. */
-    String of(byte[] array, int from, int length) {
+    String decode(byte[] array, int from, int length) {
         if (length > MAX_LENGTH) {
             return BinaryReader.text(array, from, length);
         }
-        int place = place(array, from, length);
-        Known here = known[place];
+        int slot = slot(array, from, length);
+        Known here = known[slot];
         if (here != null
                 && here.utf8.length == length
                 && Arrays.equals(here.utf8, 0, length, array, from, from + length)) {
             return here.text;
         }
         String text = BinaryReader.text(array, from, length);
-        known[place] = new Known(Arrays.copyOfRange(array, from, from + length), text);
+        known[slot] = new Known(Arrays.copyOfRange(array, from, from + length), text);
         return text;
     }
 
-    private static int place(byte[] array, int from, int length) {
+    private static int slot(byte[] array, int from, int length) {
         long mixed = length;
         int at = from;
         for (; at + Long.BYTES <= from + length; at += Long.BYTES) {

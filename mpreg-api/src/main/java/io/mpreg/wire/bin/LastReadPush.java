@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe.
  */
-final class LastPush {
+final class LastReadPush {
 
     private List<String> subscriptions = List.of();
     private @Nullable Message<?> message;
