@@ -400,13 +400,14 @@ class JournalTest {
     @ParameterizedTest
     @EnumSource(SyncLevel.class)
     void aListenerMayAppendAndItsFailureDoesNoHarm(SyncLevel level) {
+        List<Boolean> nestedRounds = new ArrayList<>();
         AppendListener appending =
                 new AppendListener() {
                     @Override
                     public void onDurable(long position) {
                         append("from the listener");
-                        assertThat(journal.drive()).isFalse();
-                        throw new IllegalStateException("a listener's mistake");
+                        nestedRounds.add(journal.drive());
+                        throw new StackOverflowError("a listener's mistake");
                     }
 
                     @Override
@@ -417,6 +418,7 @@ class JournalTest {
         journal.drive();
         journal.drive();
         assertThat(outcomes).containsExactly("x durable", "from the listener durable");
+        assertThat(nestedRounds).containsExactly(false);
     }
 
     private List<Long> fill() {

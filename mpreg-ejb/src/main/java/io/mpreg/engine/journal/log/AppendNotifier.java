@@ -34,7 +34,7 @@ final class AppendNotifier {
         if (count > 0) {
             try {
                 scope.accept(() -> confirmAll(batches, forced));
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.log(Logger.Level.ERROR, "cannot notify the journal's listeners", e);
             }
         }
@@ -77,7 +77,7 @@ final class AppendNotifier {
             } else {
                 listener.onFailure(failure);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Logger.Level.ERROR, "a listener of the journal failed", e);
         }
     }

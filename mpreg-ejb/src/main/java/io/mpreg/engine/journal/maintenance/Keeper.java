@@ -121,7 +121,7 @@ public final class Keeper {
         } catch (DamageException e) {
             MpregStorageException failure = log.fail(JournalErrors.corrupt(e));
             LOG.log(Logger.Level.ERROR, failure.toString(), e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // A listener that missed a move would ask for a position that no longer exists.
             MpregStorageException failure =
                     log.fail(JournalErrors.failed(disk, "moving records", new IOException(e)));
