@@ -13,7 +13,7 @@
   <description>The client interfaces, the wire codecs and the remote client</description>
 
   <properties>
-    <javac.lint>-Xlint:all,-processing</javac.lint>
+    <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
   </properties>
 
   <dependencies>

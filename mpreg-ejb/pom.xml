@@ -14,7 +14,7 @@
   <description>The engine, and the beans that run it in a server</description>
 
   <properties>
-    <javac.lint>-Xlint:all,-processing</javac.lint>
+    <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
   </properties>
 
   <dependencies>

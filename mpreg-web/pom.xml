@@ -14,7 +14,7 @@
   <description>The WebSocket endpoint and the browser client</description>
 
   <properties>
-    <javac.lint>-Xlint:all,-processing</javac.lint>
+    <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
   </properties>
 
   <dependencies>
