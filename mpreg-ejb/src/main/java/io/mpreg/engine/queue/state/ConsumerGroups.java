@@ -98,15 +98,16 @@ public final class ConsumerGroups {
         if (known.isPresent()) {
             return known.get();
         }
-        step.effects().saveQueue();
         for (ConsumerGroup group : all) {
             if (group.name == null) {
+                step.effects().saveQueue();
                 group.name = name;
                 return group;
             }
         }
         for (int bit = 0; bit < MAX_GROUPS; bit++) {
             if (byBit[bit] == null) {
+                step.effects().saveQueue();
                 add(bit, name, step.now());
                 return at(bit);
             }
