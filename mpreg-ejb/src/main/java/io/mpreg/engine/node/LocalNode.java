@@ -20,6 +20,7 @@ import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Trampoline;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -157,7 +158,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         ClientContext context =
                 new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);
         // The RPC callbacks of a session only write frames, so they run on the calling thread.
-        return client(context, systems.platform().inlineExecutor(), sessions.gathering(workers));
+        return client(context, new Trampoline(), sessions.gathering(workers));
     }
 
     private NodeClient client(Caller caller, ValueCodec codec, Executor callbacks, Executor calls) {

@@ -34,6 +34,7 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Trampoline;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
@@ -187,10 +188,7 @@ public final class SessionNode implements AutoCloseable {
             calls =
                     rpc.client(
                             new ClientContext(
-                                    caller,
-                                    context.codec(),
-                                    context.gate(),
-                                    platform.inlineExecutor()));
+                                    caller, context.codec(), context.gate(), new Trampoline()));
             topics = exchange.client(context);
             queueing = queues.client(context);
         }
