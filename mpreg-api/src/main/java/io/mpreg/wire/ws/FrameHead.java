@@ -60,7 +60,7 @@ public final class FrameHead {
     }
 
     private static int lengthBytes(int payload) {
-        return payload < TWO_BYTES ? 0 : payload < 1 << Short.SIZE ? Short.BYTES : Long.BYTES;
+        return payload < TWO_BYTES ? 0 : payload < (1 << Short.SIZE) ? Short.BYTES : Long.BYTES;
     }
 
     /*

@@ -96,7 +96,7 @@ public final class FrameHeadDecoder {
         if ((head[0] & FrameHead.RESERVED) != 0) {
             throw violation("a frame uses an extension, and none was agreed upon");
         }
-        if ((head[1] & FrameHead.MASKED) != 0 != masked) {
+        if (((head[1] & FrameHead.MASKED) != 0) != masked) {
             throw violation(
                     masked
                             ? "a client has to mask its frames"
@@ -104,11 +104,11 @@ public final class FrameHeadDecoder {
         }
         payload = end == 2 ? head[1] & FrameHead.LENGTH : 0;
         for (int i = 2; i < end; i++) {
-            payload = payload << Byte.SIZE | (head[i] & 0xFF);
+            payload = (payload << Byte.SIZE) | (head[i] & 0xFF);
         }
         key = 0;
         for (int i = size - 1; i >= end; i--) {
-            key = key << Byte.SIZE | (head[i] & 0xFF);
+            key = (key << Byte.SIZE) | (head[i] & 0xFF);
         }
         check();
         complete = true;
