@@ -14,6 +14,7 @@ import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ class CallBackTest {
             while (type < 0) {
                 RawServer.Got got = server.next();
                 if (got.opcode() == WHOLE_BINARY) {
-                    frame = new BinaryReader(got.payload());
+                    frame = new BinaryReader(got.payload(), new StringCache());
                     type = frame.next();
                 }
             }

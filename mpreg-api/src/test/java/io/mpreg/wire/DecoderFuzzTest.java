@@ -6,6 +6,7 @@ import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import java.util.Set;
@@ -38,7 +39,7 @@ class DecoderFuzzTest {
     @FuzzTest
     void binary(byte[] bytes) {
         try {
-            BinaryReader in = new BinaryReader(bytes);
+            BinaryReader in = new BinaryReader(bytes, new StringCache());
             int type;
             while ((type = in.next()) >= 0) {
                 message(in, type);

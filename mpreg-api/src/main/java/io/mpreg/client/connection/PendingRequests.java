@@ -132,10 +132,6 @@ final class PendingRequests {
         return all;
     }
 
-    int size() {
-        return entries.size();
-    }
-
     /* A timer for each request would cost more than the request. */
     private void watch() {
         if (!watching.get() && watching.compareAndSet(false, true)) {

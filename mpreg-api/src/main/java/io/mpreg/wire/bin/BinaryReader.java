@@ -33,11 +33,6 @@ public final class BinaryReader {
     private Instant instant = Instant.EPOCH;
     private long millis;
 
-    /** Reads a whole frame. */
-    public BinaryReader(byte[] frame) {
-        this(frame, 0, frame.length, null);
-    }
-
     /** Reads a whole frame, using the connection's cache of recent strings. */
     public BinaryReader(byte[] frame, StringCache texts) {
         this(frame, 0, frame.length, texts);

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Publications, their receipts, and messages in their binary form.
@@ -265,13 +264,6 @@ public final class PublishForm {
     }
 
     /**
-     * A message received for one subscription.
-     *
-     * @param subscription the subscription's id
-     */
-    public record Pushed(String subscription, Message<Payload> message) {}
-
-    /**
      * A message received for one or more subscriptions.
      *
      * @param subscriptions their ids
@@ -314,20 +306,6 @@ public final class PublishForm {
             texts.add(in.name());
         }
         return texts;
-    }
-
-    /** Reads a message of a subscription. */
-    public static Pushed pushed(BinaryReader in) {
-        Shared one = shared(in, MessageType.MESSAGE);
-        return new Pushed(one.subscriptions().get(0), one.message());
-    }
-
-    /** Reads a message of several subscriptions, once for each. */
-    public static void pushed(BinaryReader in, Consumer<Pushed> each) {
-        Shared all = shared(in, MessageType.MESSAGES);
-        for (String subscription : all.subscriptions()) {
-            each.accept(new Pushed(subscription, all.message()));
-        }
     }
 
     private static void content(BinaryWriter out, Headers headers, Payload payload) {

@@ -84,13 +84,25 @@ class PendingRequestsTest {
         for (int i = 0; i < 100; i++) {
             entries.add(sent());
         }
-        assertThat(pending.size()).isEqualTo(100);
+        assertThat(fill()).isEqualTo(900);
         for (PendingRequests.Entry entry : entries) {
             assertThat(pending.takeUncounted(entry.order())).isSameAs(entry);
             assertThat(pending.takeUncounted(entry.order())).isNull();
         }
         pending.countTaken(100);
-        assertThat(pending.size()).isZero();
+        assertThat(fill()).isEqualTo(100);
+    }
+
+    /** Sends requests until one is refused, and returns the number accepted. */
+    private int fill() {
+        for (int accepted = 0; accepted <= 1000; accepted++) {
+            try {
+                sent();
+            } catch (MpregLimitException e) {
+                return accepted;
+            }
+        }
+        throw new AssertionError("no request was refused");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.StringCache;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -66,7 +67,9 @@ class FrameQueueTest {
                 queue.writeTo(channel);
             }
             queue.recycle();
-            BinaryReader in = new BinaryReader(payload(ByteBuffer.wrap(bytes.toByteArray())));
+            BinaryReader in =
+                    new BinaryReader(
+                            payload(ByteBuffer.wrap(bytes.toByteArray())), new StringCache());
             int type;
             while ((type = in.next()) >= 0) {
                 assertThat(type).isEqualTo(MessageType.PUBLISH);

@@ -12,6 +12,8 @@ import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RawServer;
 import io.mpreg.client.request.Request;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.StringCache;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -242,7 +244,7 @@ class SocketLinkTest {
         while (seen < count) {
             RawServer.Got frame = server.next();
             assertThat(frame.payload().length).isLessThanOrEqualTo(64 * 1024);
-            io.mpreg.wire.bin.BinaryReader in = new io.mpreg.wire.bin.BinaryReader(frame.payload());
+            BinaryReader in = new BinaryReader(frame.payload(), new StringCache());
             while (in.next() >= 0) {
                 assertThat(new String(in.rest(), UTF_8)).contains("\"n\":" + seen++ + ",");
             }

@@ -30,7 +30,7 @@ class PartAssemblerTest {
             byte[] frame = new byte[part.length + 1];
             frame[0] = MessageType.VERSION;
             System.arraycopy(part, 0, frame, 1, part.length);
-            BinaryReader in = new BinaryReader(frame);
+            BinaryReader in = new BinaryReader(frame, new StringCache());
             assertThat(in.next()).isEqualTo(MessageType.PART);
             parts.add(PartForm.part(in));
             assertThat(in.next()).isEqualTo(-1);

@@ -33,7 +33,7 @@ class PublishFormTest {
             for (int i = random.nextInt(5); i >= 0; i--) {
                 written.add(write(out, random));
             }
-            BinaryReader in = new BinaryReader(out.toBytes());
+            BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
             List<Object> read = new ArrayList<>();
             int type;
             while ((type = in.next()) >= 0) {
@@ -48,7 +48,7 @@ class PublishFormTest {
             case MessageType.JSON -> Payload.json(in.rest());
             case MessageType.PUBLISH -> Map.entry(in.number(), PublishForm.publication(in));
             case MessageType.PUBLISHED -> Map.entry(in.number(), PublishForm.receipt(in));
-            default -> PublishForm.pushed(in);
+            default -> PublishForm.shared(in, MessageType.MESSAGE);
         };
     }
 
@@ -101,7 +101,7 @@ class PublishFormTest {
                                 random.nextBoolean());
                 String subscription = text(random);
                 TestMessages.write(out, subscription, message);
-                return new PublishForm.Pushed(subscription, message);
+                return new PublishForm.Shared(List.of(subscription), message);
             }
         }
     }
@@ -159,7 +159,7 @@ class PublishFormTest {
                 }
                 written.add(new PublishForm.Shared(to, message));
             }
-            BinaryReader in = new BinaryReader(out.toBytes());
+            BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
             List<PublishForm.Shared> read = new ArrayList<>();
             int type;
             while ((type = in.next()) >= 0) {
@@ -204,7 +204,7 @@ class PublishFormTest {
                 PublishForm.publish(plain, i, publication);
                 written.add(Map.entry(i, publication));
             }
-            BinaryReader in = new BinaryReader(out.toBytes());
+            BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
             List<Object> read = new ArrayList<>();
             int type;
             while ((type = in.next()) >= 0) {
@@ -235,7 +235,7 @@ class PublishFormTest {
         byte[] frame = new byte[second.length + 1];
         frame[0] = MessageType.VERSION;
         System.arraycopy(second, 0, frame, 1, second.length);
-        BinaryReader in = new BinaryReader(frame);
+        BinaryReader in = new BinaryReader(frame, new StringCache());
         int type = in.next();
         assertThatThrownBy(() -> PublishForm.shared(in, type))
                 .isInstanceOf(BinaryException.class)
@@ -261,16 +261,12 @@ class PublishFormTest {
                         false);
         BinaryWriter out = new BinaryWriter();
         TestMessages.write(out, List.of("one", "two"), message);
-        BinaryReader in = new BinaryReader(out.toBytes());
+        BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         assertThat(in.next()).isEqualTo(MessageType.MESSAGES);
-        List<PublishForm.Pushed> read = new ArrayList<>();
-        PublishForm.pushed(in, read::add);
+        PublishForm.Shared read = PublishForm.shared(in, MessageType.MESSAGES);
         assertThat(in.next()).isEqualTo(-1);
-        assertThat(read)
-                .containsExactly(
-                        new PublishForm.Pushed("one", message),
-                        new PublishForm.Pushed("two", message));
-        BinaryReader again = new BinaryReader(out.toBytes());
+        assertThat(read).isEqualTo(new PublishForm.Shared(List.of("one", "two"), message));
+        BinaryReader again = new BinaryReader(out.toBytes(), new StringCache());
         assertThat(PublishForm.shared(again, again.next()))
                 .isEqualTo(new PublishForm.Shared(List.of("one", "two"), message));
     }
@@ -288,7 +284,7 @@ class PublishFormTest {
                         true);
         BinaryWriter out = new BinaryWriter();
         TestMessages.write(out, "one", message);
-        BinaryReader in = new BinaryReader(out.toBytes());
+        BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         assertThat(PublishForm.shared(in, in.next()))
                 .isEqualTo(new PublishForm.Shared(List.of("one"), message));
     }
@@ -298,7 +294,7 @@ class PublishFormTest {
         Ulid id = new Ulid(3, -1);
         BinaryWriter out = new BinaryWriter();
         PublishForm.published(out, 70, new PublishReceipt(id, Optional.empty(), 4), 1);
-        BinaryReader in = new BinaryReader(out.toBytes());
+        BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         assertThat(in.next()).isEqualTo(MessageType.PUBLISHED_RUN);
         Map<Long, PublishReceipt> read = new TreeMap<>();
         PublishForm.receipts(in, read::put);
@@ -306,7 +302,7 @@ class PublishFormTest {
         out.clear();
         Ulid first = new Ulid(3, 5);
         PublishForm.published(out, 70, new PublishReceipt(first, Optional.empty(), 4), 3);
-        in = new BinaryReader(out.toBytes());
+        in = new BinaryReader(out.toBytes(), new StringCache());
         in.next();
         read.clear();
         PublishForm.receipts(in, read::put);
@@ -330,7 +326,7 @@ class PublishFormTest {
             Payload payload = Payload.json(text.toString(), Json::write);
             BinaryWriter out = new BinaryWriter();
             PublishForm.publish(out, 1, Publication.on("t").payload(payload));
-            BinaryReader in = new BinaryReader(out.toBytes());
+            BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
             in.next();
             in.number();
             assertThat(((Payload) PublishForm.publication(in).payload()).bytes())
@@ -374,7 +370,7 @@ class PublishFormTest {
                 bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length + 1));
             }
             try {
-                BinaryReader in = new BinaryReader(bytes);
+                BinaryReader in = new BinaryReader(bytes, new StringCache());
                 int type;
                 while ((type = in.next()) >= 0) {
                     read(in, type);
@@ -389,7 +385,7 @@ class PublishFormTest {
     void refusesAPayloadThatIsNoJson() {
         BinaryWriter out = new BinaryWriter();
         PublishForm.publish(out, 1, Publication.on("t").payload(Payload.json("{oops")));
-        BinaryReader in = new BinaryReader(out.toBytes());
+        BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         in.next();
         in.number();
         assertThatThrownBy(() -> PublishForm.publication(in))

@@ -34,7 +34,7 @@ class QueueFormTest {
             for (int i = random.nextInt(5); i >= 0; i--) {
                 written.add(write(out, random));
             }
-            BinaryReader in = new BinaryReader(out.toBytes());
+            BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
             List<Object> read = new ArrayList<>();
             int type;
             while ((type = in.next()) >= 0) {
@@ -166,7 +166,7 @@ class QueueFormTest {
                 bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length + 1));
             }
             try {
-                BinaryReader in = new BinaryReader(bytes);
+                BinaryReader in = new BinaryReader(bytes, new StringCache());
                 int type;
                 while ((type = in.next()) >= 0) {
                     read(in, type);
@@ -182,7 +182,7 @@ class QueueFormTest {
         BinaryWriter out = new BinaryWriter();
         Payload payload = Payload.json("{oops");
         QueueForm.send(out, 1, new QueueForm.Addressed("q", QueueMessage.of(payload), payload));
-        BinaryReader in = new BinaryReader(out.toBytes());
+        BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         in.next();
         in.number();
         assertThatThrownBy(() -> QueueForm.addressed(in))
@@ -194,7 +194,7 @@ class QueueFormTest {
     void refusesMoreAcknowledgementsThanOneRequestMayHold() {
         BinaryWriter out = new BinaryWriter();
         QueueForm.acks(out, 1, Collections.nCopies(QueueForm.MAX_ACKS + 1, "d"));
-        BinaryReader in = new BinaryReader(out.toBytes());
+        BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         in.next();
         in.number();
         assertThatThrownBy(() -> QueueForm.acknowledged(in)).isInstanceOf(BinaryException.class);

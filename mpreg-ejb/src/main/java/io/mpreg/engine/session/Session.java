@@ -57,11 +57,6 @@ public final class Session implements FrameReceiver {
         this.incompleteFrame = new InputMemory(host.connectionMemory());
     }
 
-    /** Returns the id under which the monitor shows this session. */
-    public String id() {
-        return core.id();
-    }
-
     SessionCore core() {
         return core;
     }

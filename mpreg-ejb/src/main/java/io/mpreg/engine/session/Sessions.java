@@ -142,10 +142,6 @@ public final class Sessions implements AutoCloseable {
         return task -> executor.execute(() -> host.cork().during(task));
     }
 
-    public int size() {
-        return open.size();
-    }
-
     /** Closes the sessions of remote clients. In-process bridges stay open. */
     public void closeRemote(String reason) {
         for (SessionCore session : open) {

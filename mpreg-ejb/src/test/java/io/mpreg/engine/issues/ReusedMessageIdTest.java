@@ -6,6 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.session.ReceivedPush;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
@@ -14,7 +15,7 @@ import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,18 +64,18 @@ class ReusedMessageIdTest {
     private final class Client implements Channel {
         @Override
         public void send(byte[] frame, Sent sent) {
-            BinaryReader in = new BinaryReader(frame);
+            BinaryReader in = new BinaryReader(frame, new StringCache());
             for (int type = in.next(); type >= 0; type = in.next()) {
                 if (type == MessageType.MESSAGE) {
-                    add(PublishForm.pushed(in));
+                    add(ReceivedPush.read(in, type).get(0));
                 } else if (type != MessageType.JSON) {
-                    PublishForm.pushed(in, this::add);
+                    ReceivedPush.read(in, type).forEach(this::add);
                 }
             }
             sent.sent();
         }
 
-        private void add(PublishForm.Pushed push) {
+        private void add(ReceivedPush push) {
             received.add(push.subscription() + " got " + push.message().topic());
         }
 

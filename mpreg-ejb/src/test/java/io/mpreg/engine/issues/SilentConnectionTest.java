@@ -64,7 +64,7 @@ class SilentConnectionTest {
             session.frame("{\"op\":\"ping\",\"id\":\"1\"}".getBytes(StandardCharsets.UTF_8));
             node.settle();
             assertThat(channel.closed).containsOnly(1011);
-            assertThat(node.sessions.size()).isZero();
+            assertThat(node.openSessions()).isZero();
         }
     }
 

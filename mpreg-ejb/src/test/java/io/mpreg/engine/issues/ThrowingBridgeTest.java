@@ -20,10 +20,10 @@ class ThrowingBridgeTest {
     @Test
     void endsTheSession() {
         try (BridgedNode running = new BridgedNode(data)) {
-            int before = running.node.sessions().size();
+            int before = openSessions(running);
             Consumer<byte[]> toNode = running.node.connect("broken", this::receive);
             toNode.accept(Json.write(Map.of("op", "ping", "id", "1")));
-            assertThat(running.node.sessions().size()).isEqualTo(before);
+            assertThat(openSessions(running)).isEqualTo(before);
             assertThat(frames).extracting(frame -> frame.length == 0).containsExactly(false, true);
         }
     }
@@ -35,6 +35,10 @@ class ThrowingBridgeTest {
             running.node.connect("second", this::receive);
         }
         assertThat(frames).extracting(frame -> frame.length).containsExactly(0, 0);
+    }
+
+    private static int openSessions(BridgedNode running) {
+        return ((Number) running.direct.monitor().metrics().get("transport.sessions")).intValue();
     }
 
     private void receive(byte[] frame) {

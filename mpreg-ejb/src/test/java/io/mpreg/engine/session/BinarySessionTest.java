@@ -19,6 +19,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,7 +42,7 @@ class BinarySessionTest {
     /** Records the frames sent. */
     private static final class Wire implements Channel {
         private final List<Map<?, ?>> objects = new ArrayList<>();
-        private final List<PublishForm.Pushed> messages = new ArrayList<>();
+        private final List<ReceivedPush> messages = new ArrayList<>();
         private final List<Map.Entry<Long, PublishReceipt>> receipts = new ArrayList<>();
         private final List<Map.Entry<Long, SendReceipt>> sent = new ArrayList<>();
         private final List<QueueForm.Pushed> deliveries = new ArrayList<>();
@@ -54,7 +55,7 @@ class BinarySessionTest {
 
         @Override
         public void send(byte[] frame, Sent through) {
-            BinaryReader in = new BinaryReader(frame);
+            BinaryReader in = new BinaryReader(frame, new StringCache());
             frames++;
             int type;
             while ((type = in.next()) >= 0) {
@@ -72,10 +73,10 @@ class BinarySessionTest {
                     case MessageType.ACKED -> acked.add(Map.entry(in.number(), in.number()));
                     case MessageType.ALL_ACKED ->
                             notAcked.add(Map.entry(in.number(), QueueForm.notAcked(in)));
-                    case MessageType.MESSAGE -> messages.add(PublishForm.pushed(in));
+                    case MessageType.MESSAGE -> messages.addAll(ReceivedPush.read(in, type));
                     case MessageType.MESSAGES -> {
                         joined++;
-                        PublishForm.pushed(in, messages::add);
+                        messages.addAll(ReceivedPush.read(in, type));
                     }
                     default -> throw new AssertionError("a message of type " + type);
                 }

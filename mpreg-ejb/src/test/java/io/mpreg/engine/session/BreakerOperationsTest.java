@@ -20,7 +20,7 @@ class BreakerOperationsTest {
     private Map<String, Object> shown(WireClient of) {
         return ((List<Map<String, Object>>) operator.ok("transport.breakers").get("breakers"))
                 .stream()
-                        .filter(one -> of.session.id().equals(one.get("session")))
+                        .filter(one -> of.session.core().id().equals(one.get("session")))
                         .findFirst()
                         .orElseThrow();
     }
@@ -42,7 +42,7 @@ class BreakerOperationsTest {
 
     @Test
     void anOpenedBreakerRefusesUntilItIsReset() {
-        String id = client.session.id();
+        String id = client.session.core().id();
         assertThat(operator.ok("transport.breaker", "session", id, "action", "OPEN"))
                 .containsEntry("breaker", "OPEN");
         assertThat(client.error("publish", "topic", "t")).isEqualTo("MPREG-1503");
@@ -74,7 +74,7 @@ class BreakerOperationsTest {
 
     @Test
     void usersNeedTheRole() {
-        String id = client.session.id();
+        String id = client.session.core().id();
         WireClient bob = node.connect("bob", "mpreg-client");
         assertThat(bob.error("transport.breakers")).isEqualTo("MPREG-1403");
         assertThat(bob.error("transport.breaker", "session", id)).isEqualTo("MPREG-1403");
@@ -96,7 +96,7 @@ class BreakerOperationsTest {
                         operator.error(
                                 "transport.breaker",
                                 "session",
-                                client.session.id(),
+                                client.session.core().id(),
                                 "action",
                                 "HALF"))
                 .isEqualTo("MPREG-1400");

@@ -259,7 +259,9 @@ class CacheAndMonitorOperationsTest {
         assertThat(put).containsEntry("correlationId", "c-2");
         assertThat(client.ok("monitor.timeline", "correlationId", "c-2").toString())
                 .contains("cache.put");
-        assertThat(client.ok("monitor.timeline", "trackingId", client.session.id()).toString())
+        assertThat(
+                        client.ok("monitor.timeline", "trackingId", client.session.core().id())
+                                .toString())
                 .contains("transport.opened");
     }
 

@@ -13,6 +13,7 @@ import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ class CompactCallTest {
 
         @Override
         public void send(byte[] frame, Sent through) {
-            BinaryReader in = new BinaryReader(frame);
+            BinaryReader in = new BinaryReader(frame, new StringCache());
             frames++;
             int type;
             while ((type = in.next()) >= 0) {

@@ -17,6 +17,7 @@ import io.mpreg.wire.bin.PackForm;
 import io.mpreg.wire.bin.PartAssembler;
 import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class LongMessageTest {
         private final PartAssembler parts = new PartAssembler(32 << 20);
         private final List<Integer> types = new ArrayList<>();
         private final List<Map<?, ?>> objects = new ArrayList<>();
-        private final List<PublishForm.Pushed> messages = new ArrayList<>();
+        private final List<ReceivedPush> messages = new ArrayList<>();
         private final List<CallForm.Result> results = new ArrayList<>();
         private final List<InvokeForm.Invoked> invoked = new ArrayList<>();
         private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
@@ -77,13 +78,13 @@ class LongMessageTest {
         }
 
         private void take(byte[] frame) {
-            BinaryReader in = new BinaryReader(frame);
+            BinaryReader in = new BinaryReader(frame, new StringCache());
             int type;
             while ((type = in.next()) >= 0) {
                 types.add(type);
                 switch (type) {
                     case MessageType.JSON -> objects.add((Map<?, ?>) Json.parse(in.rest()));
-                    case MessageType.MESSAGE -> messages.add(PublishForm.pushed(in));
+                    case MessageType.MESSAGE -> messages.addAll(ReceivedPush.read(in, type));
                     case MessageType.RESULT -> {
                         in.number();
                         results.add(CallForm.result(in));

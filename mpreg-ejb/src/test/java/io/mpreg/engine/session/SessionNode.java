@@ -122,6 +122,10 @@ public final class SessionNode implements AutoCloseable {
         return new Client(Caller.local("test")).topics();
     }
 
+    public int openSessions() {
+        return ((Number) monitor.client().metrics().get("transport.sessions")).intValue();
+    }
+
     /** Runs everything that is due now. */
     public void settle() {
         Runnable task;

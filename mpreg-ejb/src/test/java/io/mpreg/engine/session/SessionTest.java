@@ -30,7 +30,7 @@ class SessionTest {
         assertThat(hello)
                 .containsEntry("node", "n1")
                 .containsEntry("cluster", "c1")
-                .containsEntry("session", client.session.id())
+                .containsEntry("session", client.session.core().id())
                 .containsEntry("version", "test")
                 .containsEntry("heartbeatMs", 20_000L);
         assertThat(hello.get("limits"))
@@ -113,7 +113,7 @@ class SessionTest {
         assertThat(client.closeCode).isZero();
         client.raw("{");
         assertThat(client.closeCode).isEqualTo(1008);
-        assertThat(node.sessions.size()).isZero();
+        assertThat(node.openSessions()).isZero();
     }
 
     @Test
@@ -253,7 +253,7 @@ class SessionTest {
         node.time.advance(Duration.ofSeconds(20));
         node.settle();
         assertThat(client.closeCode).isEqualTo(1001);
-        assertThat(node.sessions.size()).isZero();
+        assertThat(node.openSessions()).isZero();
     }
 
     @Test
@@ -271,7 +271,7 @@ class SessionTest {
         node.sessions.close();
         assertThat(client.closeCode).isEqualTo(1001);
         assertThat(other.closeCode).isEqualTo(1001);
-        assertThat(node.sessions.size()).isZero();
+        assertThat(node.openSessions()).isZero();
     }
 
     @Test

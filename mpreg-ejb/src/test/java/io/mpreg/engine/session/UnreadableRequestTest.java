@@ -18,6 +18,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -151,7 +152,7 @@ class UnreadableRequestTest {
                 new Channel() {
                     @Override
                     public void send(byte[] frame, Sent sent) {
-                        BinaryReader in = new BinaryReader(frame);
+                        BinaryReader in = new BinaryReader(frame, new StringCache());
                         int type;
                         while ((type = in.next()) >= 0) {
                             switch (type) {

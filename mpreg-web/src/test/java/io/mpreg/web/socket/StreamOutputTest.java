@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.ws.Opcode;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -245,7 +246,8 @@ class StreamOutputTest {
             int head = (frame[1] & 0x7F) < 126 ? 2 : 4;
             int length = head == 2 ? frame[1] : (frame[2] & 0xFF) << Byte.SIZE | (frame[3] & 0xFF);
             assertThat(length).isEqualTo(bytes - head);
-            BinaryReader in = new BinaryReader(Arrays.copyOfRange(frame, head, bytes));
+            BinaryReader in =
+                    new BinaryReader(Arrays.copyOfRange(frame, head, bytes), new StringCache());
             assertThat(in.next()).isEqualTo(MessageType.PADDING);
             assertThat(in.next()).isNegative();
         }
