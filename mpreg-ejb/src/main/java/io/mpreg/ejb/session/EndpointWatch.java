@@ -23,7 +23,7 @@ public final class EndpointWatch implements AutoCloseable {
 
     /**
      * Poll interval. With no upgraded connections to wait for, Liberty cuts its own WebSockets
-     * after about a second.
+     * within milliseconds, usually before the next poll.
      */
     static final Duration INTERVAL = Duration.ofMillis(200);
 

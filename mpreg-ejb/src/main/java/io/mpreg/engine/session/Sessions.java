@@ -18,6 +18,9 @@ import io.mpreg.engine.transport.LinkHealth;
 import io.mpreg.engine.transport.TransportCounts;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.ws.CloseCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -142,9 +145,14 @@ public final class Sessions implements AutoCloseable {
         return task -> executor.execute(() -> host.cork().during(task));
     }
 
-    /** Closes the sessions of remote clients. In-process bridges stay open. */
+    /**
+     * Closes the sessions of remote clients. In-process bridges stay open. Connections that delay
+     * the shutdown close last, because the server then cuts the rest without a close frame.
+     */
     public void closeRemote(String reason) {
-        for (SessionCore session : open) {
+        List<SessionCore> ordered = new ArrayList<>(open);
+        ordered.sort(Comparator.comparing(SessionCore::delaysShutdown));
+        for (SessionCore session : ordered) {
             if (session.caller().origin() == Caller.Origin.REMOTE) {
                 session.close(CloseCode.GOING_AWAY, reason);
             }

@@ -2,8 +2,13 @@ package io.mpreg.ejb.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
+import io.mpreg.engine.transport.spi.Channel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +18,29 @@ class EndpointWatchTest {
     private final SessionNode node = new SessionNode();
     private final WireClient client = node.connect();
     private final AtomicBoolean paused = new AtomicBoolean();
+
+    private record Socket(boolean delaysShutdown, List<Boolean> closed) implements Channel {
+        @Override
+        public void send(byte[] frame, Sent sent) {
+            sent.sent();
+        }
+
+        @Override
+        public void close(int code, String reason) {
+            closed.add(delaysShutdown);
+        }
+    }
+
+    @Test
+    void closesConnectionsThatDelayTheShutdownLast() {
+        List<Boolean> closed = new ArrayList<>();
+        Caller caller = new Caller("test", "", Set.of(), Caller.Origin.REMOTE);
+        for (int i = 0; i < 40; i++) {
+            node.sessions.open(caller, new Socket(i % 2 == 0, closed));
+        }
+        node.sessions.closeRemote("stopping");
+        assertThat(closed).hasSize(40).isSorted();
+    }
 
     @Test
     void closesClientsWhenTheEndpointsPause() {

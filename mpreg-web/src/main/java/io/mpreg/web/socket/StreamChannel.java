@@ -283,6 +283,11 @@ public final class StreamChannel
     }
 
     @Override
+    public boolean delaysShutdown() {
+        return true;
+    }
+
+    @Override
     public void ping() {
         output().ping();
     }

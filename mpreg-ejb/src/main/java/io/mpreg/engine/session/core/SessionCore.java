@@ -270,6 +270,11 @@ public final class SessionCore {
         }
     }
 
+    /** Returns whether a stopping server waits for this session's connection. */
+    public boolean delaysShutdown() {
+        return channel.delaysShutdown();
+    }
+
     public boolean isBinary() {
         return dialect == Dialect.BINARY;
     }

@@ -18,6 +18,11 @@ public interface Channel {
     /** Sends a ping if the connection supports it. Never called while a frame is in flight. */
     default void ping() {}
 
+    /** Returns whether a stopping server waits for this connection before it cuts the others. */
+    default boolean delaysShutdown() {
+        return false;
+    }
+
     /** Ends the connection, with a code and a reason of RFC 6455. */
     void close(int code, String reason);
 
