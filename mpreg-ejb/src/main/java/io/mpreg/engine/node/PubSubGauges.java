@@ -18,6 +18,7 @@ final class PubSubGauges {
         gauge(monitor, exchange, "failed", ExchangeStatistics::failed);
         gauge(monitor, exchange, "unreadable", ExchangeStatistics::unreadable);
         gauge(monitor, exchange, "unsaved", ExchangeStatistics::unsaved);
+        gauge(monitor, exchange, "ids.evicted", ExchangeStatistics::evictedIds);
         gauge(monitor, exchange, "backlog.messages", ExchangeStatistics::backlogMessages);
         gauge(monitor, exchange, "backlog.bytes", ExchangeStatistics::backlogBytes);
         for (DropReason reason : DropReason.values()) {

@@ -104,7 +104,8 @@ public final class Exchange implements AutoCloseable {
                 new Publisher(
                         shared,
                         backlog,
-                        new MemoryPressure(shared, backlog, subscriptions::stream));
+                        new MemoryPressure(shared, backlog, subscriptions::stream),
+                        memory);
         this.guaranteed = new GuaranteedPublisher(shared, publisher);
         this.burst = new Burst(publisher);
         durables.restore();
@@ -140,6 +141,7 @@ public final class Exchange implements AutoCloseable {
                 shared.events.failed.sum(),
                 shared.events.unreadable.sum(),
                 shared.events.unsaved.sum(),
+                publisher.evictedIds(),
                 shared.events.drops.counts(),
                 subscriptions.size(),
                 backlog.messages(),
@@ -262,6 +264,7 @@ public final class Exchange implements AutoCloseable {
     private void sweep() {
         if (!shared.isClosed()) {
             shared.platform.workers().execute(backlog::sweep);
+            shared.platform.workers().execute(publisher::sweep);
             sweepLater();
         }
     }

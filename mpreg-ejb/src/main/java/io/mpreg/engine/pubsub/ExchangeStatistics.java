@@ -12,6 +12,7 @@ import java.util.Map;
  * @param unreadable messages whose payload could not be converted
  * @param unsaved messages that a persistent name held only in memory, because its store refused
  *     them
+ * @param evictedIds ids of EXACTLY_ONCE publications evicted before their expiry
  * @param dropped messages that subscribers did not get, by reason
  * @param subscriptions active subscriptions
  * @param backlogMessages messages retained for replay
@@ -23,6 +24,7 @@ public record ExchangeStatistics(
         long failed,
         long unreadable,
         long unsaved,
+        long evictedIds,
         Map<DropReason, Long> dropped,
         int subscriptions,
         long backlogMessages,

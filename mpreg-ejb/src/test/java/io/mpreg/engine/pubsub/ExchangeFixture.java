@@ -46,20 +46,15 @@ public final class ExchangeFixture {
     }
 
     ExchangeFixture(PubSubSettings settings, long seed, DurableStore store) {
+        this(settings, seed, store, MemoryBudget.unlimited());
+    }
+
+    ExchangeFixture(PubSubSettings settings, long seed, DurableStore store, MemoryBudget memory) {
         random = new Random(seed);
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(seed + 1));
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
-        exchange =
-                new Exchange(
-                        settings,
-                        NODE,
-                        platform,
-                        ulids,
-                        router,
-                        monitor,
-                        store,
-                        MemoryBudget.unlimited());
+        exchange = new Exchange(settings, NODE, platform, ulids, router, monitor, store, memory);
     }
 
     public ExchangeFixture() {

@@ -42,6 +42,31 @@ public final class StorageOutcomes {
         }
     }
 
+    /**
+     * The part of the outcomes that a duplicate needs. Queues deduplicate by themselves, so it
+     * covers only durable names.
+     */
+    public static final class Names {
+        private static final Names NONE = new Names(List.of(), List.of());
+
+        private final List<Destination> accepting;
+        private final List<Subscriber> refusing;
+
+        private Names(List<Destination> accepting, List<Subscriber> refusing) {
+            this.accepting = List.copyOf(accepting);
+            this.refusing = List.copyOf(refusing);
+        }
+
+        /** Returns the subscribers that refused the message. */
+        public List<Subscriber> refusing() {
+            return refusing;
+        }
+
+        public int size() {
+            return accepting.size() + refusing.size();
+        }
+    }
+
     private final List<Destination> destinations = new ArrayList<>(2);
     private final Map<Subscriber, PersistentMessages.Write> writes = new HashMap<>(2);
     private final List<Subscriber> storedEarlier = new ArrayList<>(0);
@@ -83,7 +108,7 @@ public final class StorageOutcomes {
     }
 
     /** Returns the subscribers that refused the message. */
-    public List<Subscriber> refusing() {
+    private List<Subscriber> refusing() {
         List<Subscriber> all = new ArrayList<>(0);
         for (Destination destination : destinations) {
             if (destination.refusing != null) {
@@ -109,15 +134,20 @@ public final class StorageOutcomes {
      *
      * @param again offers the message to a subscriber that refused it earlier
      */
-    public void repeat(StorageOutcomes first, Consumer<Subscriber> again) {
+    public void repeat(Names earlier, Consumer<Subscriber> again) {
         duplicate = true;
-        for (Destination destination : first.destinations) {
-            if (destination.refusing != null) {
-                again.accept(destination.refusing);
-            } else if (!destination.isQueue) {
-                destinations.add(destination);
-            }
+        destinations.addAll(earlier.accepting);
+        earlier.refusing.forEach(again);
+    }
+
+    /** Returns the outcomes of the durable names, once the message is dispatched. */
+    public Names ofNames() {
+        if (destinations.isEmpty()) {
+            return Names.NONE;
         }
+        List<Destination> accepting = new ArrayList<>(destinations);
+        accepting.removeIf(one -> one.isQueue || one.refusing != null);
+        return new Names(accepting, refusing());
     }
 
     /** Returns a future that completes when every destination has stored or refused the message. */

@@ -1,46 +1,58 @@
 package io.mpreg.engine.pubsub.publish;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of recent EXACTLY_ONCE publications. Ids expire after the window; beyond {@value
- * #MAX_IDS} ids the oldest are evicted.
+ * The ids of recent EXACTLY_ONCE publications. Ids expire after the window. Beyond {@value
+ * #MAX_IDS} ids or a quarter of the node's memory, the oldest are evicted and counted. The account
+ * is not reclaimable, so a shortage elsewhere does not weaken the guarantee.
  *
- * <p><b>Threads.</b> Guarded by the sequencer lock.
+ * <p><b>Threads.</b> Guarded by the sequencer lock, except {@link #evicted}.
  */
 final class DeduplicationWindow {
 
     static final int MAX_IDS = 100_000;
 
-    /** The result of the first publication with an id. */
-    static final class First {
-        final int matched;
-        private final long end;
+    /** Approximate heap of an id with its map entry. */
+    private static final long ID_BYTES = 128;
 
-        /** The outcomes of the latest publication with the id. */
-        StorageOutcomes outcomes;
+    /** Approximate heap of the outcome of one durable name. */
+    private static final long NAME_BYTES = 128;
 
-        private First(int matched, StorageOutcomes outcomes, long end) {
-            this.matched = matched;
-            this.outcomes = outcomes;
-            this.end = end;
+    /**
+     * The result of the first publication with an id.
+     *
+     * @param names the outcomes of the latest publication with the id
+     * @param end the expiry on the monotonic clock
+     */
+    record First(int matched, StorageOutcomes.Names names, long end) {
+        long bytes() {
+            return ID_BYTES + NAME_BYTES * names.size();
         }
     }
 
     private final long window;
     private final Clock clock;
+    private final MemoryAccount account;
+    private final long maxBytes;
+    private final LongAdder evicted = new LongAdder();
     private final Map<Ulid, First> firsts = new LinkedHashMap<>(0);
 
-    DeduplicationWindow(Duration window, Clock clock) {
+    DeduplicationWindow(Duration window, Clock clock, MemoryBudget memory) {
         this.window = window.toNanos();
         this.clock = clock;
+        this.account = memory.account("pubsub.ids");
+        this.maxBytes = memory.limit() / 4;
     }
 
     /** Returns the first publication with an id; null if none is in the window. */
@@ -50,16 +62,48 @@ final class DeduplicationWindow {
     }
 
     /** Remembers the first message with an id. */
-    void add(Ulid id, int matched, StorageOutcomes outcomes) {
+    void add(Ulid id, int matched, StorageOutcomes.Names names) {
+        // An expired id that is used again moves to the end of the order.
+        First expired = firsts.remove(id);
+        if (expired != null) {
+            account.release(expired.bytes());
+        }
+        First first = new First(matched, names, clock.nanos() + window);
+        firsts.put(id, first);
+        account.add(first.bytes());
+        trim();
+    }
+
+    /** Replaces the outcomes of an id after a duplicate. Its expiry stays. */
+    void update(Ulid id, StorageOutcomes.Names names) {
+        First before = firsts.get(id);
+        if (before != null) {
+            First after = new First(before.matched, names, before.end);
+            firsts.put(id, after);
+            account.release(before.bytes());
+            account.add(after.bytes());
+        }
+    }
+
+    /** Releases the expired ids, and the oldest ids beyond the limits. */
+    void trim() {
         long now = clock.nanos();
-        firsts.remove(id);
-        firsts.put(id, new First(matched, outcomes, now + window));
         Iterator<First> oldest = firsts.values().iterator();
         while (oldest.hasNext()) {
-            if (oldest.next().end - now > 0 && firsts.size() <= MAX_IDS) {
-                return;
+            First first = oldest.next();
+            if (first.end - now > 0) {
+                if (firsts.size() <= MAX_IDS && account.used() <= maxBytes) {
+                    return;
+                }
+                evicted.increment();
             }
             oldest.remove();
+            account.release(first.bytes());
         }
+    }
+
+    /** Returns the number of ids evicted before their expiry. */
+    long evicted() {
+        return evicted.sum();
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.deliver.BlockedOffers;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
@@ -58,15 +59,30 @@ public final class Publisher {
     /** The timestamp of the current burst; guarded by the sequencer lock. */
     private long burstMillis = NO_BURST;
 
-    public Publisher(ExchangeContext shared, Backlog backlog, MemoryPressure memoryPressure) {
+    public Publisher(
+            ExchangeContext shared,
+            Backlog backlog,
+            MemoryPressure memoryPressure,
+            MemoryBudget memory) {
         this.shared = shared;
         this.backlog = backlog;
         this.memoryPressure = memoryPressure;
         this.publications = new PublicationRecorder(shared.monitor);
         this.ids = new UlidRun(shared.ulids);
         this.deduplication =
-                new DeduplicationWindow(shared.settings.dedupeWindow(), shared.platform.clock());
+                new DeduplicationWindow(
+                        shared.settings.dedupeWindow(), shared.platform.clock(), memory);
         this.provenance = Provenance.local(MpregSystem.PUBSUB, shared.node.cluster());
+    }
+
+    /** Releases the expired ids of EXACTLY_ONCE publications. */
+    public void sweep() {
+        shared.sequencer.exclusively(deduplication::trim);
+    }
+
+    /** Returns the number of EXACTLY_ONCE ids evicted before their expiry. */
+    public long evictedIds() {
+        return deduplication.evicted();
     }
 
     /** Begins a burst, in which the calling thread's publications share one timestamp. */
@@ -175,12 +191,12 @@ public final class Publisher {
             if (first == null) {
                 matched = sequence(message, message.timestamp(), mayBlock(context, mayWait), false);
                 if (exact) {
-                    deduplication.add(message.id(), matched, outcomes);
+                    deduplication.add(message.id(), matched, outcomes.ofNames());
                 }
             } else {
-                matched = first.matched;
-                outcomes.repeat(first.outcomes, subscriber -> subscriber.accept(message));
-                first.outcomes = outcomes;
+                matched = first.matched();
+                outcomes.repeat(first.names(), subscriber -> subscriber.accept(message));
+                deduplication.update(message.id(), outcomes.ofNames());
             }
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
@@ -204,7 +220,7 @@ public final class Publisher {
                     DeduplicationWindow.First first =
                             exact ? deduplication.find(message.id()) : null;
                     if (first != null) {
-                        all.addAll(first.outcomes.refusing());
+                        all.addAll(first.names().refusing());
                         return;
                     }
                     for (Target target : shared.router.route(message).targets()) {
