@@ -54,7 +54,7 @@ final class Members {
     /**
      * Returns the property types by JSON name.
      *
-     * @param bound the type arguments; this call adds those of the superclasses
+     * @param bound receives the type arguments of the superclasses
      */
     static Map<String, Type> of(Class<?> type, Map<TypeVariable<?>, Type> bound) {
         Members members = new Members();

@@ -9,14 +9,17 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,20 +38,21 @@ final class Shapes {
                     OptionalLong.class, Long.class,
                     OptionalDouble.class, Double.class);
 
-    /** Keyed by type name, because callers create new instances of generic types. */
-    private final Map<String, JsonShape> known = new ConcurrentHashMap<>();
+    /** A class with the shapes of its type arguments; none for a raw or plain class. */
+    private record Applied(Class<?> type, List<JsonShape> arguments) {}
+
+    private final Map<Applied, JsonShape> known = new ConcurrentHashMap<>();
 
     JsonShape of(Type type) {
-        return of(type, Map.of());
+        return of(type, variable -> ANY);
     }
 
-    private JsonShape of(Type type, Map<TypeVariable<?>, Type> bound) {
+    private JsonShape of(Type type, Function<TypeVariable<?>, JsonShape> bound) {
         if (type instanceof Class<?> plain) {
             return plain(plain);
         }
         if (type instanceof TypeVariable<?> variable) {
-            Type known = bound.get(variable);
-            return known == null ? ANY : of(known, bound);
+            return bound.apply(variable);
         }
         if (type instanceof WildcardType wildcard) {
             return of(wildcard.getUpperBounds()[0], bound);
@@ -68,11 +72,11 @@ final class Shapes {
             return new Items(plain(type.getComponentType()));
         }
         return Members.has(type)
-                ? known.computeIfAbsent(type.getName(), name -> new Fields(type, Map.of()))
+                ? known.computeIfAbsent(new Applied(type, List.of()), Fields::new)
                 : ANY;
     }
 
-    private JsonShape generic(ParameterizedType type, Map<TypeVariable<?>, Type> bound) {
+    private JsonShape generic(ParameterizedType type, Function<TypeVariable<?>, JsonShape> bound) {
         Class<?> raw = (Class<?>) type.getRawType();
         Type[] arguments = type.getActualTypeArguments();
         if (raw == Optional.class) {
@@ -87,17 +91,12 @@ final class Shapes {
         if (!Members.has(raw)) {
             return ANY;
         }
-        Map<TypeVariable<?>, Type> inner = new HashMap<>();
-        StringBuilder name = new StringBuilder(raw.getName());
-        for (int i = 0; i < arguments.length; i++) {
-            Type argument =
-                    arguments[i] instanceof TypeVariable<?> variable
-                            ? bound.getOrDefault(variable, Object.class)
-                            : arguments[i];
-            inner.put(raw.getTypeParameters()[i], argument);
-            name.append(i == 0 ? '<' : ',').append(argument.getTypeName());
+        // Resolve the arguments here, where the variables nested in them are in scope.
+        List<JsonShape> shapes = new ArrayList<>(arguments.length);
+        for (Type argument : arguments) {
+            shapes.add(of(argument, bound));
         }
-        return known.computeIfAbsent(name.toString(), any -> new Fields(raw, inner));
+        return known.computeIfAbsent(new Applied(raw, shapes), Fields::new);
     }
 
     /** An array. */
@@ -117,12 +116,22 @@ final class Shapes {
     private final class Fields implements JsonShape {
 
         private final Map<String, Type> types;
-        private final Map<TypeVariable<?>, Type> bound;
+        private final Map<TypeVariable<?>, Type> inherited = new HashMap<>();
+        private final Map<TypeVariable<?>, JsonShape> arguments = new HashMap<>();
         private final Map<String, JsonShape> made = new ConcurrentHashMap<>();
 
-        Fields(Class<?> type, Map<TypeVariable<?>, Type> given) {
-            this.bound = new HashMap<>(given);
-            this.types = Members.of(type, bound);
+        Fields(Applied applied) {
+            this.types = Members.of(applied.type(), inherited);
+            for (int i = 0; i < applied.arguments().size(); i++) {
+                arguments.put(applied.type().getTypeParameters()[i], applied.arguments().get(i));
+            }
+        }
+
+        private JsonShape resolve(TypeVariable<?> variable) {
+            Type passed = inherited.get(variable);
+            return passed == null
+                    ? arguments.getOrDefault(variable, ANY)
+                    : Shapes.this.of(passed, this::resolve);
         }
 
         @Override
@@ -133,7 +142,7 @@ final class Shapes {
                 if (type == null) {
                     return null;
                 }
-                shape = Shapes.this.of(type, bound);
+                shape = Shapes.this.of(type, this::resolve);
                 made.put(name, shape);
             }
             return shape;
