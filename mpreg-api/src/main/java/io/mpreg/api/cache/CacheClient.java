@@ -46,7 +46,8 @@ public interface CacheClient {
     String region();
 
     /**
-     * Creates the region with these settings.
+     * Creates the region with these settings. If it exists with other settings, a warning in the
+     * log names them. Settings left as in {@link RegionSpec#defaults} match any value.
      *
      * @return false if the region already exists, in which case nothing changes
      */

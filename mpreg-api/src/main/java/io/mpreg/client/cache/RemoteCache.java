@@ -102,7 +102,16 @@ public final class RemoteCache implements CacheClient {
             request.with("conflict", spec.conflict().name());
         }
         limit(request, "refreshAfterMs", spec.refreshAfter());
-        return ask(request).flag("created");
+        Fields reply = ask(request);
+        Map<?, ?> differs = reply.object("differs").fields();
+        if (!differs.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "region ''{0}'' exists, with other settings than asked for: {1}",
+                    region,
+                    differs);
+        }
+        return reply.flag("created");
     }
 
     @Override

@@ -22,6 +22,24 @@ class CacheAndMonitorOperationsTest {
     }
 
     @Test
+    void anExistingRegionReportsTheSettingsThatDiffer() {
+        on("cache.region", "policy", "LRU", "ttlMs", 60_000);
+        assertThat(on("cache.region", "maxEntries", 10_000, "maxIdleMs", 0))
+                .doesNotContainKey("differs");
+        assertThat(on("cache.region", "policy", "LFU", "ttlMs", 0, "maxEntries", 5))
+                .containsEntry("created", false)
+                .containsEntry(
+                        "differs",
+                        Map.of(
+                                "policy",
+                                Map.of("has", "LRU", "asked", "LFU"),
+                                "ttlMs",
+                                Map.of("has", 60_000L, "asked", 0L),
+                                "maxEntries",
+                                Map.of("has", 10_000L, "asked", 5L)));
+    }
+
+    @Test
     void writesReadsAndInvalidates() {
         assertThat(on("cache.get", "key", "a.b")).containsEntry("found", false);
         assertThat(on("cache.region", "maxEntries", 10, "policy", "LRU", "ttlMs", 60_000))

@@ -29,8 +29,10 @@ import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import java.time.Instant;
 import java.util.Collection;
@@ -46,7 +48,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class RegionClient implements CacheClient {
+public final class RegionClient implements CacheClient, RegionDifferences {
+
+    private static final System.Logger LOG = System.getLogger(RegionClient.class.getName());
 
     private final CacheContext core;
     private final ClientContext context;
@@ -79,7 +83,27 @@ public final class RegionClient implements CacheClient {
     public boolean configure(RegionSpec spec) {
         core.ensureOpen();
         EntryStores.check(spec);
-        return core.regions().create(name, spec);
+        if (core.regions().create(name, spec)) {
+            return true;
+        }
+        Map<String, Difference> differs = differences(spec);
+        // A remote client gets the differences in its reply.
+        if (!differs.isEmpty() && context.caller().origin() != Caller.Origin.REMOTE) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "region ''{0}'' exists, with other settings than asked for: {1}",
+                    name,
+                    differs);
+        }
+        return false;
+    }
+
+    @Override
+    public Map<String, Difference> differences(RegionSpec asked) {
+        Region region = core.regions().find(name);
+        return region == null
+                ? Map.of()
+                : core.regions().settings().differences(region.spec(), asked);
     }
 
     @Override

@@ -41,6 +41,10 @@ public final class Regions {
         this.coordination = coordination;
     }
 
+    public CacheSettings settings() {
+        return settings;
+    }
+
     public @Nullable Region find(String name) {
         return regions.get(name);
     }

@@ -1,9 +1,12 @@
 package io.mpreg.engine.cache.spi;
 
 import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.spi.RegionDifferences.Difference;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +88,36 @@ public record CacheSettings(
 
     public Optional<Duration> timeToLiveOf(RegionSpec spec) {
         return limit(spec.timeToLive().or(() -> timeToLive));
+    }
+
+    /** Compares settings, with the defaults applied; see {@link RegionDifferences#differences}. */
+    public Map<String, Difference> differences(RegionSpec has, RegionSpec asked) {
+        Map<String, Difference> all = new LinkedHashMap<>();
+        RegionSpec unset = RegionSpec.defaults();
+        if (asked.mode() != unset.mode()) {
+            all.put("mode", new Difference(has.mode(), asked.mode()));
+        }
+        if (asked.policy() != unset.policy()) {
+            all.put("policy", new Difference(has.policy(), asked.policy()));
+        }
+        if (asked.conflict() != unset.conflict()) {
+            all.put("conflict", new Difference(has.conflict(), asked.conflict()));
+        }
+        asked.maxEntries()
+                .ifPresent(value -> all.put("maxEntries", new Difference(entriesOf(has), value)));
+        asked.maxBytes()
+                .ifPresent(value -> all.put("maxBytes", new Difference(bytesOf(has), value)));
+        asked.timeToLive()
+                .ifPresent(value -> all.put("timeToLive", difference(timeToLiveOf(has), value)));
+        asked.maxIdle().ifPresent(value -> all.put("maxIdle", difference(has.maxIdle(), value)));
+        asked.refreshAfter()
+                .ifPresent(value -> all.put("refreshAfter", difference(has.refreshAfter(), value)));
+        all.values().removeIf(one -> one.has().equals(one.asked()));
+        return all;
+    }
+
+    private static Difference difference(Optional<Duration> has, Duration asked) {
+        return new Difference(has.orElse(Duration.ZERO), asked);
     }
 
     /** Maps a duration of 0, which means no limit, to empty. */

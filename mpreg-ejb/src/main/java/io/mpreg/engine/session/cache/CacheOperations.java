@@ -18,6 +18,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
 import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.cache.StructureType;
+import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.ProtocolOperation;
@@ -132,7 +133,29 @@ public final class CacheOperations {
                                 RegionSpec.Conflict.class,
                                 RegionSpec.Conflict.VECTOR_CLOCK),
                         fields.millis("refreshAfterMs"));
-        answer.ok("created", target.cache().configure(spec), "correlationId", target.correlation());
+        boolean created = target.cache().configure(spec);
+        Map<String, Object> differs = new LinkedHashMap<>();
+        if (!created && target.cache() instanceof RegionDifferences region) {
+            region.differences(spec).forEach((name, one) -> differ(differs, name, one));
+        }
+        if (differs.isEmpty()) {
+            answer.ok("created", created, "correlationId", target.correlation());
+        } else {
+            answer.ok("created", false, "differs", differs, "correlationId", target.correlation());
+        }
+    }
+
+    /* Adds a differing setting, with the protocol's name and unit. */
+    private static void differ(
+            Map<String, Object> all, String name, RegionDifferences.Difference one) {
+        if (one.has() instanceof Duration has && one.asked() instanceof Duration asked) {
+            all.put(
+                    name.equals("timeToLive") ? "ttlMs" : name + "Ms",
+                    WireValues.object(
+                            "has", WireValues.millis(has), "asked", WireValues.millis(asked)));
+        } else {
+            all.put(name, WireValues.object("has", one.has(), "asked", one.asked()));
+        }
     }
 
     private static OptionalLong positive(RequestFields fields, String name) {
