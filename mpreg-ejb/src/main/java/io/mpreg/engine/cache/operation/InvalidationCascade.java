@@ -10,6 +10,7 @@ import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -17,13 +18,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Drops entries together with their transitive dependents.
  *
- * <p><b>Threads.</b> Thread-safe; holds one key lock at a time.
+ * <p><b>Threads.</b> Thread-safe; drops entries under {@link SharedRegionState#cascadeLock}, holds
+ * one key lock at a time, and publishes events after releasing both.
  */
 public final class InvalidationCascade {
 
@@ -45,16 +49,35 @@ public final class InvalidationCascade {
 
     /** Carries out an invalidation and returns the number of entries dropped. */
     public int invalidate(String name, Invalidation invalidation, ChangeCause cause) {
-        Region region = regions.find(name);
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            drop(name, invalidation, dropped);
+        } finally {
+            lock.unlock();
+        }
+        if (invalidation.by() == Invalidation.By.KEY) {
+            KeyRef id = new KeyRef(name, invalidation.value());
+            if (!dropped.containsKey(id)) {
+                events.invalidated(id, null, cause);
+            }
+        }
+        announce(dropped, cause);
+        processEvictions();
+        notifyCluster(name, invalidation, cause);
+        return dropped.size();
+    }
+
+    private void drop(String name, Invalidation invalidation, Map<KeyRef, RegionEntry> dropped) {
+        Region region = regions.find(name);
         List<KeyRef> keys =
                 switch (invalidation.by()) {
                     case KEY ->
                             dropKey(
                                     region,
                                     new KeyRef(name, CacheNames.key(invalidation.value())),
-                                    dropped,
-                                    cause);
+                                    dropped);
                     case PATTERN -> {
                         KeyPattern pattern = KeyPattern.of(invalidation.value());
                         yield region == null ? List.of() : region.dropMatching(pattern, dropped);
@@ -69,17 +92,10 @@ public final class InvalidationCascade {
                 keys,
                 invalidation.by() == Invalidation.By.DEPENDENCY ? Set.copyOf(keys) : Set.of(),
                 dropped);
-        announce(dropped, cause);
-        processEvictions();
-        notifyCluster(name, invalidation, cause);
-        return dropped.size();
     }
 
     private List<KeyRef> dropKey(
-            @Nullable Region region,
-            KeyRef id,
-            Map<KeyRef, RegionEntry> dropped,
-            ChangeCause cause) {
+            @Nullable Region region, KeyRef id, Map<KeyRef, RegionEntry> dropped) {
         RegionEntry entry = null;
         if (region != null) {
             entry = region.drop(id);
@@ -88,8 +104,6 @@ public final class InvalidationCascade {
         }
         if (entry != null) {
             dropped.put(id, entry);
-        } else {
-            events.invalidated(id, null, cause);
         }
         return List.of(id);
     }
@@ -103,15 +117,22 @@ public final class InvalidationCascade {
     /** Drops the dependents of a key that a peer removed, except those the peer drops itself. */
     public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent) {
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-        dropDependents(
-                List.of(id),
-                Set.of(),
-                (entry, fits) ->
-                        Region.of(entry)
-                                .dropIf(
-                                        entry.id(),
-                                        present -> fits.test(present) && !sent.test(present)),
-                dropped);
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            dropDependents(
+                    List.of(id),
+                    Set.of(),
+                    (entry, fits) ->
+                            Region.of(entry)
+                                    .dropIf(
+                                            entry.id(),
+                                            present -> fits.test(present) && !sent.test(present)),
+                    dropped);
+        } finally {
+            lock.unlock();
+        }
+
         announce(dropped, ChangeCause.ofPeer());
         processEvictions();
     }
@@ -122,11 +143,18 @@ public final class InvalidationCascade {
             return;
         }
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-        dropDependents(
-                keys,
-                Set.of(),
-                (entry, fits) -> Region.of(entry).dropLocally(entry.id(), fits),
-                dropped);
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            dropDependents(
+                    keys,
+                    Set.of(),
+                    (entry, fits) -> Region.of(entry).dropLocally(entry.id(), fits),
+                    dropped);
+        } finally {
+            lock.unlock();
+        }
+
         announce(dropped, ChangeCause.ofPeer());
         processEvictions();
     }
@@ -134,9 +162,17 @@ public final class InvalidationCascade {
     /** Removes the entry of a key and invalidates its dependents. */
     boolean remove(KeyRef id, ChangeCause cause) {
         Region region = regions.find(id.region());
-        RegionEntry entry = region == null ? null : region.drop(id);
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-        dropDependents(List.of(id), Set.of(), dropped);
+        RegionEntry entry;
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            entry = region == null ? null : region.drop(id);
+            dropDependents(List.of(id), Set.of(), dropped);
+        } finally {
+            lock.unlock();
+        }
+
         if (entry != null) {
             events.removed(entry, cause);
         }
@@ -148,20 +184,17 @@ public final class InvalidationCascade {
 
     /** Removes all entries of a region and invalidates their dependents in other regions. */
     long clear(Region region, ChangeCause cause) {
-        Collection<KeyRef> keys = region.markLoadsStale(load -> true);
-        long count = 0;
-        for (RegionEntry found : region.entries()) {
-            RegionEntry entry = region.drop(found.id());
-            if (entry != null) {
-                count++;
-                if (shared.dependents().has(entry.id())) {
-                    keys.add(entry.id());
-                }
-                events.removed(entry, cause);
-            }
-        }
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-        dropDependents(keys, Set.of(), dropped);
+        List<RegionEntry> removed;
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            removed = dropAll(region, region::drop, dropped);
+        } finally {
+            lock.unlock();
+        }
+        removed.forEach(entry -> events.removed(entry, cause));
+        long count = removed.size();
         count += dropped.keySet().stream().filter(id -> id.region().equals(region.name())).count();
         announce(dropped, cause);
         processEvictions();
@@ -175,20 +208,21 @@ public final class InvalidationCascade {
      * @return whether the region existed
      */
     public boolean removeRegion(String name, ChangeCause cause) {
-        Region region = regions.remove(name);
-        if (region != null) {
-            Collection<KeyRef> keys = region.markLoadsStale(load -> true);
-            for (RegionEntry found : region.entries()) {
-                RegionEntry entry = region.dropLocally(found.id(), any -> true);
-                if (entry != null) {
-                    if (shared.dependents().has(entry.id())) {
-                        keys.add(entry.id());
-                    }
-                    events.removed(entry, cause);
-                }
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        List<RegionEntry> removed = new ArrayList<>();
+        Region region;
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            region = regions.remove(name);
+            if (region != null) {
+                removed = dropAll(region, id -> region.dropLocally(id, any -> true), dropped);
             }
-            Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-            dropDependents(keys, Set.of(), dropped);
+        } finally {
+            lock.unlock();
+        }
+        if (region != null) {
+            removed.forEach(entry -> events.removed(entry, cause));
             announce(dropped, cause);
             region.close();
             processEvictions();
@@ -198,6 +232,26 @@ public final class InvalidationCascade {
             cluster.regionRemoved(name);
         }
         return region != null;
+    }
+
+    /** Drops and returns all entries of a region, and adds their dependents to {@code dropped}. */
+    private List<RegionEntry> dropAll(
+            Region region,
+            Function<KeyRef, @Nullable RegionEntry> drop,
+            Map<KeyRef, RegionEntry> dropped) {
+        Collection<KeyRef> keys = region.markLoadsStale(load -> true);
+        List<RegionEntry> removed = new ArrayList<>();
+        for (RegionEntry found : region.entries()) {
+            RegionEntry entry = drop.apply(found.id());
+            if (entry != null) {
+                removed.add(entry);
+                if (shared.dependents().has(entry.id())) {
+                    keys.add(entry.id());
+                }
+            }
+        }
+        dropDependents(keys, Set.of(), dropped);
+        return removed;
     }
 
     /**

@@ -131,6 +131,14 @@ public final class InFlightLoads {
         waiting.remove(self);
     }
 
+    boolean anyWithInputs() {
+        return anyInFlight()
+                && Stream.concat(
+                                loads.values().stream(),
+                                detached.values().stream().flatMap(List::stream))
+                        .anyMatch(load -> !load.inputs().isEmpty());
+    }
+
     public boolean anyInFlight() {
         return !loads.isEmpty() || !detached.isEmpty();
     }

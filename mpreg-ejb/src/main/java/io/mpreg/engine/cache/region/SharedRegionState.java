@@ -11,6 +11,9 @@ import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,7 @@ public final class SharedRegionState {
     private final MemoryBudget budget;
     private final MemoryAccount memory;
     private final AtomicLong owed = new AtomicLong();
+    private final ReadWriteLock cascadeLock = new ReentrantReadWriteLock();
     private final KeyLocks keyLocks = new KeyLocks();
     private final InFlightLoads loads = new InFlightLoads(keyLocks);
     private final EntryIndex<KeyRef> dependents = new EntryIndex<>();
@@ -77,6 +81,18 @@ public final class SharedRegionState {
     /** Returns and resets the number of bytes that the caller must reclaim. */
     public long takeOwed() {
         return owed.getAndSet(0);
+    }
+
+    /**
+     * Returns the lock to hold while dropping entries and their dependents; it comes before the key
+     * locks. A cascade removes the links that it follows, so a concurrent one would miss the rest
+     * of the chain and return too early. The lock is shared while there are no dependencies.
+     */
+    public Lock cascadeLock() {
+        // Loads first: a load that completes meanwhile has indexed its entry by then.
+        return loads.anyWithInputs() || !dependents.isEmpty()
+                ? cascadeLock.writeLock()
+                : cascadeLock.readLock();
     }
 
     KeyLocks keyLocks() {
