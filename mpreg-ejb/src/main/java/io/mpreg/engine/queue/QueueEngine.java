@@ -50,23 +50,6 @@ public final class QueueEngine implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Recovers the queues from the store, without a memory limit.
-     *
-     * @param store closed with the engine
-     * @throws io.mpreg.api.MpregStorageException if the store cannot be read
-     */
-    public QueueEngine(
-            QueueEngineSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor,
-            QueueStore store) {
-        this(settings, node, platform, ulids, router, monitor, store, MemoryBudget.unlimited());
-    }
-
-    /**
      * Recovers the queues from the store.
      *
      * @param store closed with the engine
@@ -114,11 +97,6 @@ public final class QueueEngine implements AutoCloseable {
     /** Creates a client whose sends never create a queue. */
     public QueueClient existing(ClientContext context) {
         return new LocalQueues(this, shared, topicSending, context, false);
-    }
-
-    /** Returns the number of topic-routed copies skipped because of the fan-out limit. */
-    public long leftOut() {
-        return topicSending.leftOut();
     }
 
     /**

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /**
@@ -45,16 +44,11 @@ final class TopicSender {
     private final QueueEngine engine;
     private final QueueContext shared;
     private final QueueSelector choice;
-    private final LongAdder leftOut = new LongAdder();
 
     TopicSender(QueueEngine engine, QueueContext shared) {
         this.engine = engine;
         this.shared = shared;
         this.choice = new QueueSelector(shared);
-    }
-
-    long leftOut() {
-        return leftOut.sum();
     }
 
     CompletableFuture<RoutedReceipt> send(
@@ -73,7 +67,6 @@ final class TopicSender {
         }
         List<CandidateQueue> chosen = choice.of(candidates, routed.strategy, routed.topic);
         if (chosen.size() > shared.settings.maxFanOut()) {
-            leftOut.add(chosen.size() - shared.settings.maxFanOut());
             chosen = chosen.subList(0, shared.settings.maxFanOut());
         }
         Set<String> patterns = new LinkedHashSet<>();

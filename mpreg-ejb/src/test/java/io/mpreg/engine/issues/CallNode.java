@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
@@ -61,7 +62,8 @@ final class CallNode {
                         ulids,
                         router,
                         monitor,
-                        store);
+                        store,
+                        MemoryBudget.unlimited());
         exchange.keepPublicationsIn(queueing::existing);
         engine = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
         engine.callFrom(exchange::client, topicRpc);

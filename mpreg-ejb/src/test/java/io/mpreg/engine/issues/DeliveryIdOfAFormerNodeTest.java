@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.MemoryStore;
@@ -49,7 +50,8 @@ class DeliveryIdOfAFormerNodeTest {
                         ulids,
                         new UnifiedRouter(NODE),
                         monitor,
-                        new MemoryStore());
+                        new MemoryStore(),
+                        MemoryBudget.unlimited());
         QueueClient client =
                 engine.client(
                         new ClientContext(

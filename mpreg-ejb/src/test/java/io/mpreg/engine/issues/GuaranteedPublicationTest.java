@@ -22,6 +22,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.pubsub.PubSubTestSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,7 @@ class GuaranteedPublicationTest {
                 all.gate(),
                 all.router(),
                 all.rpc(),
-                all.pubSub().durable(4, Duration.ofHours(1)),
+                PubSubTestSettings.durable(4, Duration.ofHours(1)),
                 all.queue(),
                 all.journal(),
                 all.cache(),

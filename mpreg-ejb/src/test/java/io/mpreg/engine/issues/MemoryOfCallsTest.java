@@ -57,7 +57,8 @@ class MemoryOfCallsTest {
                         ulids,
                         router,
                         Monitor.OFF,
-                        new MemoryStore());
+                        new MemoryStore(),
+                        MemoryBudget.unlimited());
         RpcEngine rpc =
                 new RpcEngine(
                         RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF, memory);

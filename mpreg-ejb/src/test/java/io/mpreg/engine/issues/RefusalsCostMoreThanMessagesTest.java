@@ -17,6 +17,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.MemoryStore;
@@ -60,7 +61,8 @@ class RefusalsCostMoreThanMessagesTest {
                     ulids,
                     new UnifiedRouter(NODE),
                     monitor,
-                    new MemoryStore());
+                    new MemoryStore(),
+                    MemoryBudget.unlimited());
     private final QueueClient client =
             engine.client(
                     new ClientContext(

@@ -17,6 +17,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.PubSubTestSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
@@ -95,7 +96,7 @@ class RefusedSubscriptionTest {
     @Test
     void leavesItAloneWhereThereIsNoRoom() {
         exchange.close();
-        exchange = exchange(PubSubSettings.defaults().subscriptions(2));
+        exchange = exchange(PubSubTestSettings.subscriptions(2));
         TopicClient client = client(Caller.local("test"));
         subscribe(client, SubscriptionSpec.of("a.*").id("s").durable("d"));
         subscribe(client, SubscriptionSpec.of("b.*").id("t"));

@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.MemoryStore;
@@ -51,7 +52,8 @@ class RequeuedBeforeTheNextDeliveryTest {
                     ulids,
                     new UnifiedRouter(NODE),
                     monitor,
-                    new MemoryStore());
+                    new MemoryStore(),
+                    MemoryBudget.unlimited());
     private final QueueClient client =
             engine.client(
                     new ClientContext(

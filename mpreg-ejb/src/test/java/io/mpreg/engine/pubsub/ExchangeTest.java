@@ -353,8 +353,7 @@ class ExchangeTest {
 
     @Test
     void largeMessagesFillABufferEarlier() {
-        ExchangeFixture small =
-                new ExchangeFixture(PubSubSettings.defaults().bytes(100_000, 50_000), 1);
+        ExchangeFixture small = new ExchangeFixture(PubSubTestSettings.bytes(100_000, 50_000), 1);
         TopicClient topics = small.client();
         inbox.on(topics, SubscriptionSpec.of("a"));
         SubscriptionSpec durable = SubscriptionSpec.of("a").durable("d");

@@ -175,7 +175,7 @@ class PubSubPropertyTest {
 
     @Test
     void aDurableNameKeepsTheNewestUpToItsLimit() {
-        PubSubSettings few = PubSubSettings.defaults().durable(5, Duration.ofHours(24));
+        PubSubSettings few = PubSubTestSettings.durable(5, Duration.ofHours(24));
         for (long seed = 0; seed < SEEDS; seed++) {
             ExchangeFixture fixture = new ExchangeFixture(few, seed);
             TopicClient client = fixture.client();

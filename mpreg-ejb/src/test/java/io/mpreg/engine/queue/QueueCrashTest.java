@@ -92,7 +92,9 @@ class QueueCrashTest {
             QueueEngineSettings settings = QueueEngineSettings.defaults();
             world =
                     new QueueFixture(
-                            seed % 2 == 0 ? settings : settings.cache(0), seed, new MemoryStore());
+                            seed % 2 == 0 ? settings : QueueTestSettings.cache(0),
+                            seed,
+                            new MemoryStore());
             journal = new SimJournal(world.platform);
             groups = random.nextBoolean() ? List.of("") : List.of("a", "b");
             world.start(journal.store());

@@ -719,7 +719,7 @@ class QueueEngineTest {
 
     @Test
     void aMissingQueueIsReported() {
-        QueueFixture strict = new QueueFixture(QueueEngineSettings.defaults().autoCreate(false));
+        QueueFixture strict = new QueueFixture(QueueTestSettings.autoCreate(false));
         assertThatThrownBy(() -> strict.client.send("nowhere", "m"))
                 .hasMessageContaining("does not exist")
                 .satisfies(
@@ -754,7 +754,7 @@ class QueueEngineTest {
                         false,
                         Durability.OS,
                         true);
-        QueueFixture other = new QueueFixture(QueueEngineSettings.defaults().queue(defaults));
+        QueueFixture other = new QueueFixture(QueueTestSettings.queue(defaults));
         other.client.send("q", "m");
         assertThat(other.client.info("q").orElseThrow().settings()).isEqualTo(defaults);
     }
@@ -776,7 +776,7 @@ class QueueEngineTest {
                         preset.durability(),
                         preset.singleActive(),
                         Duration.ofSeconds(3));
-        QueueFixture other = new QueueFixture(QueueEngineSettings.defaults().queue(defaults));
+        QueueFixture other = new QueueFixture(QueueTestSettings.queue(defaults));
         other.client.create(QueueSpec.named("a"));
         assertThat(other.client.info("a").orElseThrow().settings()).isEqualTo(defaults);
         other.client.create(
@@ -884,8 +884,7 @@ class QueueEngineTest {
 
     @Test
     void theNumberOfQueuesIsLimited() {
-        QueueFixture small =
-                new QueueFixture(QueueEngineSettings.defaults().limits(2, 1 << 20, 10));
+        QueueFixture small = new QueueFixture(QueueTestSettings.limits(2, 1 << 20, 10));
         small.client.send("a", 1);
         small.client.send("b", 1);
         assertThatThrownBy(() -> small.client.send("c", 1)).isInstanceOf(MpregLimitException.class);

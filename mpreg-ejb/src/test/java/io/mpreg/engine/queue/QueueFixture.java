@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -67,7 +68,16 @@ final class QueueFixture {
     /** Starts an engine on a store. */
     void start(QueueStore store) {
         this.store = store;
-        engine = new QueueEngine(settings, NODE, platform, ulids, router, monitor, store);
+        engine =
+                new QueueEngine(
+                        settings,
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        store,
+                        MemoryBudget.unlimited());
         client = client(tasks::add);
     }
 

@@ -15,9 +15,10 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.state.QueueValidator;
 import io.mpreg.engine.queue.store.JournalStore;
@@ -63,13 +64,14 @@ class QueueStressTest {
     private void start(QueueStore store) {
         engine =
                 new QueueEngine(
-                        QueueEngineSettings.defaults().cache(64 << 10),
+                        QueueTestSettings.cache(64 << 10),
                         QueueFixture.NODE,
                         platform,
                         new UlidSource(Clock.system(), ThreadLocalRandom.current()),
                         new UnifiedRouter(QueueFixture.NODE),
                         Monitor.OFF,
-                        store);
+                        store,
+                        MemoryBudget.unlimited());
         client =
                 engine.client(
                         new ClientContext(
@@ -81,7 +83,10 @@ class QueueStressTest {
 
     private JournalStore journal() {
         JournalSettings settings = JournalSettings.defaults().sizes(1 << 20, 0).compaction(0.5, 3);
-        return new JournalStore(folder, settings, platform);
+        return new JournalStore(
+                (replay, relocation) ->
+                        Journal.open(folder, settings, platform, replay, relocation),
+                platform);
     }
 
     @AfterEach

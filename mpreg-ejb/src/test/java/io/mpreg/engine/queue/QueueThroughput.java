@@ -12,7 +12,9 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -101,7 +103,16 @@ final class QueueThroughput {
                         ulids,
                         new UnifiedRouter(NODE),
                         monitor,
-                        new JournalStore(folder, JournalSettings.defaults(), platform));
+                        new JournalStore(
+                                (replay, relocation) ->
+                                        Journal.open(
+                                                folder,
+                                                JournalSettings.defaults(),
+                                                platform,
+                                                replay,
+                                                relocation),
+                                platform),
+                        MemoryBudget.unlimited());
         client =
                 engine.client(
                         new ClientContext(

@@ -11,7 +11,6 @@ import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
-import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,9 +84,7 @@ class ReadAheadTest {
 
         Run(long seed) {
             random = new Random(seed);
-            world =
-                    new QueueFixture(
-                            QueueEngineSettings.defaults().cache(0), seed, new MemoryStore());
+            world = new QueueFixture(QueueTestSettings.cache(0), seed, new MemoryStore());
             journal = new SimJournal(world.platform);
             world.start(journal.store());
             QUEUES.forEach(this::create);

@@ -396,8 +396,7 @@ class RestartTest {
     @Test
     void bodiesAreReadFromTheJournalWhenTheyAreNotAtHand() {
         world.engine.close();
-        QueueFixture small =
-                new QueueFixture(QueueEngineSettings.defaults().cache(0), 5, new MemoryStore());
+        QueueFixture small = new QueueFixture(QueueTestSettings.cache(0), 5, new MemoryStore());
         SimJournal disk = new SimJournal(small.platform);
         small.start(disk.store());
         for (int i = 0; i < 300; i++) {

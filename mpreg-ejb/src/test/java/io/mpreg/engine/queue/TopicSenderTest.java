@@ -106,12 +106,12 @@ class TopicSenderTest {
 
     @Test
     void theHighestPrioritiesWinWhereThereAreTooMany() {
-        world = new QueueFixture(QueueEngineSettings.defaults().routing(2, NoMatch.FAIL));
+        world = new QueueFixture(QueueTestSettings.routing(2, NoMatch.FAIL));
         bind("low", 0, 1, "a.*");
         bind("high", 9, 1, "a.*");
         bind("middle", 5, 1, "a.*");
         assertThat(via("a.b", SendStrategy.FANOUT_ALL).queues()).containsExactly("high", "middle");
-        assertThat(world.engine.leftOut()).isEqualTo(1);
+        assertThat(world.client.purge("low")).isZero();
     }
 
     @Test
@@ -153,18 +153,16 @@ class TopicSenderTest {
 
     @Test
     void withoutAMatchTheConfiguredActionIsTaken() {
-        world = new QueueFixture(QueueEngineSettings.defaults().routing(50, NoMatch.DROP));
+        world = new QueueFixture(QueueTestSettings.routing(50, NoMatch.DROP));
         assertThat(via("no.match", SendStrategy.FANOUT_ALL).queues()).isEmpty();
 
-        world =
-                new QueueFixture(
-                        QueueEngineSettings.defaults().routing(50, NoMatch.FALLBACK_DIRECT));
+        world = new QueueFixture(QueueTestSettings.routing(50, NoMatch.FALLBACK_DIRECT));
         assertThatThrownBy(() -> via("no.match", SendStrategy.FANOUT_ALL))
                 .isInstanceOf(MpregException.class);
         world.client.create(QueueSpec.named("no.match"));
         assertThat(via("no.match", SendStrategy.FANOUT_ALL).queues()).containsExactly("no.match");
 
-        world = new QueueFixture(QueueEngineSettings.defaults().routing(50, NoMatch.DEAD_LETTER));
+        world = new QueueFixture(QueueTestSettings.routing(50, NoMatch.DEAD_LETTER));
         assertThat(via("no.match", SendStrategy.FANOUT_ALL).queues()).isEmpty();
         var dead = world.client.deadLetters(QueueEngineSettings.UNROUTABLE, 5);
         assertThat(dead).hasSize(1);
@@ -180,9 +178,7 @@ class TopicSenderTest {
 
     @Test
     void retryingWaitsForABinding() {
-        world =
-                new QueueFixture(
-                        QueueEngineSettings.defaults().routing(50, NoMatch.RETRY_WITH_BACKOFF));
+        world = new QueueFixture(QueueTestSettings.routing(50, NoMatch.RETRY_WITH_BACKOFF));
         CompletableFuture<RoutedReceipt> outcome =
                 world.client
                         .sendViaAsync("a.b", QueueMessage.of("m"), SendStrategy.FANOUT_ALL)

@@ -7,6 +7,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -68,7 +69,8 @@ final class DurableRpcFixture {
                         ulids,
                         router,
                         Monitor.OFF,
-                        journal == null ? store : journal.store());
+                        journal == null ? store : journal.store(),
+                        MemoryBudget.unlimited());
         rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF);
         rpc.keepRequestsIn(queues::client, queues::visit);
         client = rpc.client(context(Caller.local("app")));

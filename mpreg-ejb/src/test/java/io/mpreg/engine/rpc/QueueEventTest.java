@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
@@ -29,7 +30,8 @@ class QueueEventTest {
                     fixture.ulids,
                     fixture.router,
                     Monitor.OFF,
-                    new MemoryStore());
+                    new MemoryStore(),
+                    MemoryBudget.unlimited());
     private final QueueClient queues = engine.client(fixture.context("app"));
 
     private CompletableFuture<RpcResult> await(EventDependency event) {

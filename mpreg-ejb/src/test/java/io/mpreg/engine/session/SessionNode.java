@@ -96,7 +96,8 @@ public final class SessionNode implements AutoCloseable {
                         ulids,
                         router,
                         monitor,
-                        new MemoryStore());
+                        new MemoryStore(),
+                        MemoryBudget.unlimited());
         exchange.keepPublicationsIn(queues::existing);
         sessions = new Sessions(settings, NODE, platform, ulids, monitor, memory, Client::new);
     }

@@ -113,33 +113,10 @@ public record PubSubSettings(
                 Duration.ofSeconds(30));
     }
 
-    /** Returns a copy with another limit of subscriptions. */
-    public PubSubSettings subscriptions(int max) {
-        Draft draft = new Draft(this);
-        draft.maxSubscriptions = max;
-        return draft.build();
-    }
-
     /** Returns a copy with another buffer capacity in messages. */
     public PubSubSettings buffer(int messages) {
         Draft draft = new Draft(this);
         draft.buffer = messages;
-        return draft.build();
-    }
-
-    /** Returns a copy with other byte limits for a buffer and for a durable name. */
-    public PubSubSettings bytes(long waiting, long durable) {
-        Draft draft = new Draft(this);
-        draft.bufferBytes = waiting;
-        draft.durableBytes = durable;
-        return draft.build();
-    }
-
-    /** Returns a copy with other limits for a durable name without a listener. */
-    public PubSubSettings durable(int messages, Duration time) {
-        Draft draft = new Draft(this);
-        draft.durableMessages = messages;
-        draft.durableTime = time;
         return draft.build();
     }
 

@@ -57,20 +57,10 @@ public final class JournalStore implements QueueStore {
     private Consumer<Runnable> callbackWrapper = Runnable::run;
 
     /**
-     * Creates a store; {@link #recover} opens its journal.
+     * Creates a store that also makes the node's ids continue after a restart, even if the clock
+     * was set back. {@link #recover} opens its journal.
      *
      * @param folder a folder that no other store uses
-     */
-    public JournalStore(Path folder, JournalSettings settings, Platform platform) {
-        this(
-                (replay, relocation) ->
-                        Journal.open(folder, settings, platform, replay, relocation),
-                platform);
-    }
-
-    /**
-     * Creates a store that also makes the node's ids continue after a restart, even if the clock
-     * was set back.
      */
     public JournalStore(Path folder, JournalSettings settings, Platform platform, UlidSource ids) {
         this(

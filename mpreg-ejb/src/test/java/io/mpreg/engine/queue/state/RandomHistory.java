@@ -11,13 +11,13 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.queue.QueueTestSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -95,13 +95,7 @@ final class RandomHistory {
                         new QueueMemory(MemoryBudget.unlimited().account("queues"), 4096),
                         1000,
                         1 << 20);
-        state =
-                new QueueState(
-                        queue,
-                        QueueEngineSettings.defaults().limits(1, 1 << 20, 5),
-                        capacity,
-                        0,
-                        seed);
+        state = new QueueState(queue, QueueTestSettings.limits(1, 1 << 20, 5), capacity, 0, seed);
     }
 
     List<String> run() {
