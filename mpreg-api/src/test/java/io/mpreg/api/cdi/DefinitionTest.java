@@ -242,7 +242,8 @@ class DefinitionTest {
                 .contains(bean + ".reserved(): value: only the node provides functions below")
                 .contains(bean + ".concurrency(): concurrency: it is -1")
                 .contains("@OnTopic on " + bean + ".observer(String): pattern: segment 2")
-                .contains("@MpregCached on " + bean + ".cached(): region: 'a region' holds")
+                .contains(
+                        "@MpregCached on " + bean + ".cached(): region: 'a region' has characters")
                 .contains("@MpregInvalidate on " + bean + ".invalidate(): region: 'a region'");
         assertThatThrownBy(() -> Container.of(NoInjections.class).close())
                 .extracting(Throwables::getStackTrace)
