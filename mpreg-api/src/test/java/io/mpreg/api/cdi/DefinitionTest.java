@@ -248,7 +248,7 @@ class DefinitionTest {
         assertThatThrownBy(() -> Container.of(NoInjections.class).close())
                 .extracting(Throwables::getStackTrace)
                 .asString()
-                .contains("NoInjections.prices: region: 'my prices' holds")
+                .contains("NoInjections.prices: region: 'my prices' has characters")
                 .contains("NoInjections.service: version: 'newest' is not a version");
     }
 
