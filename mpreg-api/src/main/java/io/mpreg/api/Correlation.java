@@ -81,6 +81,19 @@ public final class Correlation {
         return before;
     }
 
+    /**
+     * Clears the id of this thread before a series of {@link #enter} calls, and makes those calls
+     * cheaper.
+     *
+     * @return the previous id, to be passed to {@link #leave} after the series
+     */
+    public static @Nullable Object enterBatch() {
+        Object before = CURRENT.get()[0];
+        // A store into a new array skips the memory fence of the garbage collector's write barrier.
+        CURRENT.set(new Object[1]);
+        return before;
+    }
+
     /** Restores the value that {@link #enter} returned. */
     public static void leave(@Nullable Object before) {
         CURRENT.get()[0] = before;

@@ -12,6 +12,8 @@ public final class Millis {
 
     private static final Duration MAX = Duration.ofDays(36_500);
 
+    private static final Duration MIN = MAX.negated();
+
     private Millis() {}
 
     /** Returns the milliseconds of a duration. */
@@ -24,6 +26,6 @@ public final class Millis {
         if (duration.compareTo(MAX) > 0) {
             return MAX;
         }
-        return duration.compareTo(MAX.negated()) < 0 ? MAX.negated() : duration;
+        return duration.compareTo(MIN) < 0 ? MIN : duration;
     }
 }

@@ -25,8 +25,9 @@ public record PublishReceipt(
         boolean duplicate) {
 
     public PublishReceipt {
-        queues = List.copyOf(queues);
-        durables = List.copyOf(durables);
+        // Most receipts name nothing, and copyOf may allocate even for an empty list.
+        queues = queues.isEmpty() ? List.of() : List.copyOf(queues);
+        durables = durables.isEmpty() ? List.of() : List.copyOf(durables);
     }
 
     /** Creates the receipt of a message that was not stored. */

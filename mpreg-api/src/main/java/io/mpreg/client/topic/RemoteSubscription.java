@@ -1,5 +1,7 @@
 package io.mpreg.client.topic;
 
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -209,6 +211,15 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     }
 
     private void deliver(List<Message<Payload>> pushed) {
+        Object outer = Correlation.enterBatch();
+        try {
+            deliverWithCredit(pushed);
+        } finally {
+            Correlation.leave(outer);
+        }
+    }
+
+    private void deliverWithCredit(List<Message<Payload>> pushed) {
         int count = pushed.size();
         // The application's own credit is counted exactly, because the link may break at any
         // message.
@@ -231,6 +242,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private void deliver(Message<Payload> message) {
         last.setRelease(message.id());
         try {
+            String given = message.headers().values().get(Headers.CORRELATION_ID);
+            Correlation.enter(given != null ? given : message.id());
             listener.accept(message);
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             LOG.log(

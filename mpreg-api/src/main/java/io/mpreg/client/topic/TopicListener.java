@@ -1,7 +1,5 @@
 package io.mpreg.client.topic;
 
-import io.mpreg.api.Correlation;
-import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
@@ -17,13 +15,8 @@ record TopicListener<T>(ValueCodec codec, Type type, MessageListener<T> listener
 
     void accept(Message<Payload> message) throws Exception {
         Message<T> readable = body(message);
-        String given = message.headers().values().get(Headers.CORRELATION_ID);
-        Object before = Correlation.enter(given != null ? given : message.id());
-        try {
-            listener.onMessage(readable);
-        } finally {
-            Correlation.leave(before);
-        }
+
+        listener.onMessage(readable);
     }
 
     @SuppressWarnings("unchecked") // the body is the payload itself, and so the message is the same

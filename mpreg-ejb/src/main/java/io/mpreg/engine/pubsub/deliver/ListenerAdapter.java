@@ -163,7 +163,7 @@ public final class ListenerAdapter {
             return still.getAsBoolean() ? deliver(batched, batch, deliveries) : 0;
         }
         int done = 0;
-        Object outer = Correlation.enter(null);
+        Object outer = Correlation.enterBatch();
         try {
             while (done < batch.count() && still.getAsBoolean()) {
                 UnifiedMessage message = batch.get(done);
