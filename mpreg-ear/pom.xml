@@ -11,7 +11,7 @@
   <artifactId>mpreg-ear</artifactId>
   <packaging>ear</packaging>
   <name>MPREG :: EAR</name>
-  <description>What is deployed; the API comes from the server's library or module</description>
+  <description>The deployable archive; the API comes from the server's library or module</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>mpreg-contract</artifactId>
   <name>MPREG :: Contract suite</name>
-  <description>What has to hold on every server; run by the modules of the servers</description>
+  <description>The tests that must pass on every server; the server modules run them</description>
 
   <dependencies>
     <dependency>

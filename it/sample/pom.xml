@@ -11,7 +11,7 @@
   <artifactId>mpreg-sample</artifactId>
   <packaging>war</packaging>
   <name>MPREG :: Sample, the earthquake desk</name>
-  <description>An application of a user's kind: it sees nothing of MPREG but its API</description>
+  <description>A sample application that uses only the public API</description>
 
   <dependencies>
     <dependency>
