@@ -59,7 +59,9 @@ public final class OverloadWorkload implements Workload {
             for (int i = 0; i < times; i++) {
                 offering.add(node.client("producer"));
             }
-            queues.create(QueueSpec.named(QUEUE));
+            // In a deeper queue the journal slows the producers down before any send is refused.
+            queues.create(
+                    QueueSpec.builder(QUEUE).maxDepth(options.number("depth", 10_000)).build());
             Consumer consumer = consumer(queues);
             lines.progress("warming up");
             round(queues, offering, bytes, seconds);
