@@ -55,6 +55,30 @@ class GrowingAtomicValuesTest {
     }
 
     @Test
+    void aFailedCompareAndSetReturnsALongValueAsReleased() {
+        try (SessionNode node = new SessionNode()) {
+            WireClient client = node.connect();
+            String value = "x".repeat(50_000);
+            client.ok("cache.put", "region", "r", "key", "k", "value", value);
+            assertThat(
+                            client.ok(
+                                    "cache.atomic",
+                                    "region",
+                                    "r",
+                                    "key",
+                                    "k",
+                                    "operation",
+                                    "COMPARE_AND_SET",
+                                    "expected",
+                                    "a",
+                                    "value",
+                                    "b"))
+                    .containsEntry("oldValue", value)
+                    .doesNotContainKey("truncated");
+        }
+    }
+
+    @Test
     void theJavaClientHasBothValuesOrNone(@TempDir Path data) {
         try (ProtocolNode node = new ProtocolNode(data)) {
             CacheClient region = node.client().cache("r");

@@ -44,7 +44,10 @@ public final class CacheOperations {
 
     private static final int SCAN = 1000;
 
-    /** Maximum bytes of values in an atomic operation's reply, unless the request asks for them. */
+    /**
+     * Maximum bytes of values in the reply to an append or prepend, unless the request asks for
+     * them.
+     */
     private static final int MAX_UNREQUESTED_BYTES = 16 << 10;
 
     private static final Set<String> ENVELOPE =
@@ -313,7 +316,9 @@ public final class CacheOperations {
         Collections.addAll(reply, "success", result.success());
         Optional<Returned> asked = fields.choice("return", Returned.class);
         Returned wanted = asked.orElse(Returned.BOTH);
-        if (asked.isEmpty()
+        boolean grows = operation == AtomicOperation.APPEND || operation == AtomicOperation.PREPEND;
+        if (grows
+                && asked.isEmpty()
                 && sizeOf(result.oldValue()) + sizeOf(result.newValue()) > MAX_UNREQUESTED_BYTES) {
             Collections.addAll(reply, "truncated", true);
         } else {
