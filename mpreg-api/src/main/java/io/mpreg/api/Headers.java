@@ -1,8 +1,10 @@
 package io.mpreg.api;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The named strings that accompany a payload.
@@ -26,6 +28,12 @@ public record Headers(Map<String, String> values) {
      * for applications in the server unless they set it.
      */
     public static final String PRINCIPAL = "principal";
+
+    /**
+     * The header with the roles that the sender had when it sent, separated by commas. Only the
+     * node sets it.
+     */
+    public static final String ROLES = "mpreg.roles";
 
     /** No headers. */
     public static final Headers NONE = new Headers(Map.of());
@@ -59,6 +67,12 @@ public record Headers(Map<String, String> values) {
     /** Returns the sender's name, if the sender was authenticated. */
     public Optional<String> principal() {
         return get(PRINCIPAL);
+    }
+
+    /** Returns the sender's roles; empty if the sender was not authenticated. */
+    public Set<String> roles() {
+        String names = values.getOrDefault(ROLES, "");
+        return names.isEmpty() ? Set.of() : Set.copyOf(List.of(names.split(",")));
     }
 
     /** Returns these headers without the named one. */

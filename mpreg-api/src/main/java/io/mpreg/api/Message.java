@@ -1,6 +1,8 @@
 package io.mpreg.api;
 
 import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +32,15 @@ public record Message<T>(
     /** Returns a copy with another body. */
     public <U> Message<U> withBody(@Nullable U other) {
         return new Message<>(id, topic, other, payload, headers, timestamp, replayed);
+    }
+
+    /** Returns the sender's name, if the sender was authenticated. */
+    public Optional<String> principal() {
+        return headers().principal();
+    }
+
+    /** Returns the roles that the sender had when it sent the message. */
+    public Set<String> roles() {
+        return headers().roles();
     }
 }

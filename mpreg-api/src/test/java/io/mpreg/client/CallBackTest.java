@@ -19,6 +19,7 @@ import io.mpreg.wire.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -87,7 +88,8 @@ class CallBackTest {
                                             "rpc-1",
                                             "1",
                                             "rpc-1:call",
-                                            "")));
+                                            "",
+                                            Set.of())));
             while (true) {
                 int type = next();
                 if (type == MessageType.CALL) {

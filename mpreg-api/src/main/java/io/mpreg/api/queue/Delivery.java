@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -64,4 +65,14 @@ public interface Delivery<T> {
 
     /** Allows the given time, counted from now, to settle this delivery. */
     CompletionStage<Boolean> extend(Duration time);
+
+    /** Returns the sender's name, if the sender was authenticated. */
+    default Optional<String> principal() {
+        return headers().principal();
+    }
+
+    /** Returns the roles that the sender had when it sent the message. */
+    default Set<String> roles() {
+        return headers().roles();
+    }
 }

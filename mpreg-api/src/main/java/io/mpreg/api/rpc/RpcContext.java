@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,10 +53,15 @@ public interface RpcContext {
     String correlationId();
 
     /**
-     * Returns the authenticated caller; empty for applications in the server and for
-     * unauthenticated callers.
+     * Returns the authenticated caller; empty for applications in the server that have no identity,
+     * and for unauthenticated callers.
      */
     Optional<String> principal();
+
+    /** Returns the roles that the caller had when it made the request; empty without a caller. */
+    default Set<String> roles() {
+        return Set.of();
+    }
 
     /** Returns a key that is the same for every attempt of this call. */
     String idempotencyKey();

@@ -49,19 +49,35 @@ public final class Bridge {
      *
      * @throws io.mpreg.api.MpregUnavailableException if no node is published
      */
-    @SuppressWarnings("unchecked") // fixed by the contract of the operation
     public static Consumer<byte[]> connect(String application, Consumer<byte[]> inbound) {
+        return connect(application, Identity.NONE, inbound);
+    }
+
+    /** Opens a session that acts as a user; see {@link MpregNode#as}. */
+    @SuppressWarnings("unchecked") // fixed by the contract of the operation
+    public static Consumer<byte[]> connect(
+            String application, Identity identity, Consumer<byte[]> inbound) {
         try {
             return (Consumer<byte[]>)
                     BridgePublication.server()
                             .invoke(
                                     BridgePublication.name(),
                                     BridgePublication.CONNECT,
-                                    new Object[] {application, inbound},
+                                    identity.isNone()
+                                            ? new Object[] {application, inbound}
+                                            : new Object[] {
+                                                application,
+                                                inbound,
+                                                identity.user(),
+                                                identity.roles().toArray(String[]::new)
+                                            },
                                     BridgePublication.signature());
         } catch (InstanceNotFoundException e) {
             throw unavailable("no node has published " + BridgePublication.NAME, e);
         } catch (JMException | RuntimeMBeanException e) {
+            if (e.getCause() instanceof NoSuchMethodException) {
+                throw noIdentities();
+            }
             throw unavailable("the node refuses a session: " + e.getCause(), e);
         }
     }
@@ -100,5 +116,12 @@ public final class Bridge {
 
     private static MpregException unavailable(String what, Exception cause) {
         return MpregException.of(ErrorCode.UNAVAILABLE, what, Map.of(), cause);
+    }
+
+    static MpregException noIdentities() {
+        return MpregException.of(
+                ErrorCode.BAD_CONFIGURATION,
+                "the node is too old for applications that act as a user; update mpreg.ear, or"
+                        + " remove mpreg.client.identity and mpreg.client.act-as");
     }
 }

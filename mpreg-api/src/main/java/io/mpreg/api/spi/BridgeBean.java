@@ -1,6 +1,7 @@
 package io.mpreg.api.spi;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import javax.management.Attribute;
 import javax.management.AttributeList;
@@ -54,14 +55,18 @@ final class BridgeBean implements DynamicMBean {
     public Object invoke(String action, Object[] arguments, String[] signature)
             throws ReflectionException {
         if (!action.equals(BridgePublication.CONNECT)
-                || arguments.length != 2
+                || (arguments.length != 2 && arguments.length != 4)
                 || !(arguments[0] instanceof String application)
                 || !(arguments[1] instanceof Consumer<?> inbound)) {
             throw new ReflectionException(new NoSuchMethodException(action));
         }
         @SuppressWarnings("unchecked") // fixed by the contract of the operation
         Consumer<byte[]> frames = (Consumer<byte[]>) inbound;
-        return node.connect(application, frames);
+        Identity identity =
+                arguments.length == 2
+                        ? Identity.NONE
+                        : new Identity((String) arguments[2], Set.of((String[]) arguments[3]));
+        return node.as(identity).connect(application, frames);
     }
 
     @Override

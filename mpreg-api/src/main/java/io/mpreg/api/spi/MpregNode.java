@@ -55,4 +55,17 @@ public interface MpregNode {
      * @param application the name that its client was created with
      */
     default void left(String application) {}
+
+    /**
+     * Returns a view of this node whose clients and sessions act as a user, with that user's
+     * permissions.
+     *
+     * @throws io.mpreg.api.MpregConfigException if the node does not support identities
+     */
+    default MpregNode as(Identity identity) {
+        if (identity.isNone()) {
+            return this;
+        }
+        throw Bridge.noIdentities();
+    }
 }

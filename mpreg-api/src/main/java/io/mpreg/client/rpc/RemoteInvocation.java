@@ -15,6 +15,7 @@ import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.rpc.CallDenial;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +82,8 @@ final class RemoteInvocation implements RpcContext {
                         push.text("requestId", ""),
                         push.text(Headers.CORRELATION_ID, ""),
                         push.text("idempotencyKey", id),
-                        push.text(Headers.PRINCIPAL, ""));
+                        push.text(Headers.PRINCIPAL, ""),
+                        Set.copyOf(push.texts("roles")));
         return new RemoteInvocation(invoked, id, false, codec, connection);
     }
 
@@ -119,7 +122,9 @@ final class RemoteInvocation implements RpcContext {
 
     void fail(Throwable failure) {
         String message = failure.getMessage();
-        fail(message == null ? failure.toString() : message, failure.getClass().getName());
+        fail(
+                message == null ? failure.toString() : message,
+                CallDenial.is(failure) ? CallDenial.TYPE : failure.getClass().getName());
     }
 
     void fail(String message) {
@@ -261,6 +266,11 @@ final class RemoteInvocation implements RpcContext {
     @Override
     public Optional<String> principal() {
         return Optional.of(invoked.principal()).filter(name -> !name.isEmpty());
+    }
+
+    @Override
+    public Set<String> roles() {
+        return invoked.roles();
     }
 
     @Override

@@ -29,9 +29,12 @@ public final class Feature {
     /** The client releases unprocessed deliveries itself when it cancels a consumer. */
     public static final String RELEASE = "release";
 
+    /** The roles of the caller in invocations. */
+    public static final String ROLES = "roles";
+
     /** All features of this version. */
     public static final List<String> ALL =
-            List.of(CALLS, ACKS, PARTS, PACKING, PRINCIPAL, REFERENCES, RELEASE);
+            List.of(CALLS, ACKS, PARTS, PACKING, PRINCIPAL, REFERENCES, RELEASE, ROLES);
 
     private Feature() {}
 }

@@ -1,8 +1,10 @@
 package io.mpreg.wire.bin;
 
 import io.mpreg.api.Payload;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ public final class InvokeForm {
     private static final int HAS_NAME = 8;
     private static final int HAS_KEY = 16;
     private static final int HAS_PRINCIPAL = 32;
+    private static final int HAS_ROLES = 64;
     private static final int HAS_TYPE = 4;
 
     private InvokeForm() {}
@@ -30,6 +33,7 @@ public final class InvokeForm {
      * @param deadlineMs the remaining time
      * @param command the name of the command
      * @param principal the caller's name; empty if anonymous or not transmitted
+     * @param roles the caller's roles
      */
     public record Invoked(
             long number,
@@ -43,7 +47,8 @@ public final class InvokeForm {
             String requestId,
             String correlationId,
             String idempotencyKey,
-            String principal) {}
+            String principal,
+            Set<String> roles) {}
 
     /**
      * The outcome of an invocation.
@@ -67,7 +72,8 @@ public final class InvokeForm {
                                 | (invoked.kwargs().isEmpty() ? 0 : HAS_KWARGS)
                                 | (named ? HAS_NAME : 0)
                                 | (keyed ? HAS_KEY : 0)
-                                | (invoked.principal().isEmpty() ? 0 : HAS_PRINCIPAL))
+                                | (invoked.principal().isEmpty() ? 0 : HAS_PRINCIPAL)
+                                | (invoked.roles().isEmpty() ? 0 : HAS_ROLES))
                 .text(invoked.provider())
                 .text(invoked.function())
                 .text(invoked.version())
@@ -84,6 +90,10 @@ public final class InvokeForm {
         }
         if (!invoked.principal().isEmpty()) {
             out.text(invoked.principal());
+        }
+        if (!invoked.roles().isEmpty()) {
+            out.number(invoked.roles().size());
+            invoked.roles().forEach(out::text);
         }
         Arguments.positional(out, invoked.args());
         if (!invoked.kwargs().isEmpty()) {
@@ -113,6 +123,7 @@ public final class InvokeForm {
         String command = (flags & HAS_NAME) != 0 ? in.text() : CallForm.COMMAND;
         String key = (flags & HAS_KEY) != 0 ? in.text() : requestId + ':' + command;
         String principal = (flags & HAS_PRINCIPAL) != 0 ? in.text() : "";
+        Set<String> roles = (flags & HAS_ROLES) != 0 ? roles(in) : Set.of();
         List<Payload> args = Arguments.positional(in);
         Map<String, Payload> kwargs = (flags & HAS_KWARGS) != 0 ? Arguments.named(in) : Map.of();
         return new Invoked(
@@ -127,7 +138,16 @@ public final class InvokeForm {
                 requestId,
                 correlation,
                 key,
-                principal);
+                principal,
+                roles);
+    }
+
+    private static Set<String> roles(BinaryReader in) {
+        List<String> roles = new ArrayList<>();
+        for (long left = in.number(); left > 0; left--) {
+            roles.add(in.text());
+        }
+        return Set.copyOf(roles);
     }
 
     /** Writes the result of an invocation. */

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.gate.Caller;
@@ -78,20 +79,33 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     @Override
     public MpregClient client(String application, ValueCodec codec, Executor context) {
+        return client(Caller.local(application), codec, context);
+    }
+
+    @Override
+    public MpregNode as(Identity identity) {
+        return identity.isNone() ? this : new NodeAsUser(this, identity);
+    }
+
+    MpregClient client(Caller caller, ValueCodec codec, Executor context) {
         Executor workers = systems.platform().workers();
         Executor own = task -> workers.execute(() -> context.execute(task));
-        return client(Caller.local(application), codec, own, own);
+        return client(caller, codec, own, own);
     }
 
     @Override
     public Consumer<byte[]> connect(String application, Consumer<byte[]> inbound) {
-        Session session = sessions.open(Caller.local(application), new BridgeChannel(inbound));
+        return connect(Caller.local(application), inbound);
+    }
+
+    Consumer<byte[]> connect(Caller caller, Consumer<byte[]> inbound) {
+        Session session = sessions.open(caller, new BridgeChannel(inbound));
         return frame -> {
             if (frame.length > 0) {
                 session.frame(frame);
             } else {
                 session.closed("the application has closed its client");
-                left(application);
+                left(caller.application());
             }
         };
     }

@@ -24,6 +24,7 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
@@ -403,7 +404,8 @@ final class LocalQueues implements QueueClient {
         if (topic.isPresent()) {
             context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
         }
-        Headers headers = Correlation.onto(message.headers());
+        Headers headers =
+                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(message.headers()));
         context.gate().admitHeaders(context.caller(), headers);
         return new MessageContent(topic, headers, context.encode(message.payload()));
     }

@@ -11,6 +11,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.deliver.BlockedOffers;
@@ -101,7 +102,8 @@ public final class Publisher {
     public PublishReceipt publish(ClientContext context, Publication publication, boolean mayWait) {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
-        Headers headers = Correlation.onto(publication.headers());
+        Headers headers =
+                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(publication.headers()));
         Ulid given = publication.messageId().orElse(null);
         boolean blocking = mayBlock(context, mayWait);
         UnifiedMessage message;
@@ -164,7 +166,7 @@ public final class Publisher {
                 topic,
                 publication,
                 payload,
-                Correlation.onto(publication.headers()),
+                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(publication.headers())),
                 shared.platform.clock().millis());
     }
 

@@ -25,6 +25,7 @@ public final class ContentFingerprint {
         Map<String, String> headers = new TreeMap<>(content.headers().values());
         headers.remove(Headers.CORRELATION_ID);
         headers.remove(Headers.TRACE_PARENT);
+        headers.remove(Headers.ROLES);
         headers.forEach(
                 (name, value) -> {
                     text(digest, name);

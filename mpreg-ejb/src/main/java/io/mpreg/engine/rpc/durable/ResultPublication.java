@@ -1,12 +1,12 @@
 package io.mpreg.engine.rpc.durable;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import java.util.concurrent.CompletionStage;
@@ -50,9 +50,7 @@ public record ResultPublication(String topic, Guarantee guarantee, Ulid messageI
     public static Publication publication(
             String topic, Payload value, String correlationId, Caller provider) {
         Publication plain = Publication.on(topic).payload(value).correlationId(correlationId);
-        return provider.principal().isEmpty()
-                ? plain
-                : plain.header(Headers.PRINCIPAL, provider.principal());
+        return new PrincipalHeader(provider).stamp(plain);
     }
 
     /** Returns whether a value is JSON null, which is not published. */

@@ -31,6 +31,14 @@ public sealed interface AttemptEnd {
         }
     }
 
+    /** The provider does not serve this caller; the function did not run. */
+    record Denied(String message) implements AttemptEnd {
+        @Override
+        public CommandEnd outcome() {
+            return new CommandEnd.Failed(ErrorCode.FORBIDDEN, message);
+        }
+    }
+
     /** The provider is full; the function did not run. */
     record Refused(String message) implements AttemptEnd {
         @Override

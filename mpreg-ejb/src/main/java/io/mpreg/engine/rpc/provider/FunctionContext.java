@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +135,11 @@ final class FunctionContext implements RpcContext {
     @Override
     public String correlationId() {
         return invocation.correlationId();
+    }
+
+    @Override
+    public Set<String> roles() {
+        return invocation.roles();
     }
 
     @Override

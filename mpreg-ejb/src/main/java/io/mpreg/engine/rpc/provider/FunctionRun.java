@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.concurrent.Gatherer;
+import io.mpreg.wire.rpc.CallDenial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -165,6 +166,9 @@ final class FunctionRun implements Runnable {
         Throwable cause = thrown;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
+        }
+        if (CallDenial.is(cause)) {
+            return new AttemptEnd.Denied(text(cause));
         }
         if (cause instanceof MpregException typed) {
             // An MpregException is expected and explains itself, so it is not logged.

@@ -118,6 +118,8 @@ final class IdempotencyWindow {
     private static byte[] digest(Invocation invocation) {
         try {
             MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            // A user who repeats the request id of another must not get that result.
+            add(sha, invocation.principal(), Payload.NULL);
             for (Payload arg : invocation.args()) {
                 add(sha, "", arg);
             }

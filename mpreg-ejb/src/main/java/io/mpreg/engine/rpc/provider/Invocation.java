@@ -4,6 +4,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The input of a function call, shared by all attempts of a command.
@@ -13,6 +14,7 @@ import java.util.Map;
  * @param function the function's name
  * @param correlationId the request's correlation id
  * @param principal the authenticated caller; empty if anonymous
+ * @param roles the caller's roles
  * @param repeatable whether the caller chose the request id, so that the key can recur
  * @param args the positional arguments
  * @param kwargs the named arguments
@@ -25,6 +27,7 @@ public record Invocation(
         String function,
         String correlationId,
         String principal,
+        Set<String> roles,
         boolean repeatable,
         List<Payload> args,
         Map<String, Payload> kwargs,

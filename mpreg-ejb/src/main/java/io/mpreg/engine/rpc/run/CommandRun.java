@@ -104,6 +104,7 @@ final class CommandRun implements Attempt.Listener {
                         plan.requirements().function(),
                         identity.correlationId(),
                         identity.principal(),
+                        owner.caller.caller().roles(),
                         identity.chosen(),
                         arguments.args(),
                         arguments.kwargs(),

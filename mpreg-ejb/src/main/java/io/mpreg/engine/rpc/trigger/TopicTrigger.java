@@ -283,14 +283,14 @@ final class TopicTrigger implements BatchedListener {
     }
 
     /*
-     * The call runs as the provider's application, with the publisher's principal.
+     * The call runs as the provider's application, with the publisher's name and roles.
      */
     private ClientContext caller(UnifiedMessage message) {
         return triggers.context(
                 new Caller(
                         provider.application(),
                         message.headers().principal().orElse(""),
-                        Set.of(),
+                        message.headers().roles(),
                         provider.origin()));
     }
 

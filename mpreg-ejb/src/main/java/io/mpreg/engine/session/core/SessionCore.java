@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -76,7 +77,7 @@ public final class SessionCore {
         this.id = "s-" + host.ulids().next();
         this.caller = caller;
         this.client = client;
-        this.principalHeader = new PrincipalHeader(caller.principal());
+        this.principalHeader = new PrincipalHeader(caller);
         this.channel = channel;
         this.outbox =
                 new Outbox(

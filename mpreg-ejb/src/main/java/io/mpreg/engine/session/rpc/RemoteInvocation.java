@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 final class RemoteInvocation implements Outgoing {
 
     private static final int ENVELOPE = 260;
+    private static final int ROLE = 24;
 
     private final ProviderOperations providers;
     private final long number;
@@ -45,7 +47,11 @@ final class RemoteInvocation implements Outgoing {
         this.context = context;
         this.args = context.args();
         this.kwargs = context.kwargs();
-        this.size = ENVELOPE + SizeEstimate.of(args) + SizeEstimate.of(kwargs);
+        this.size =
+                ENVELOPE
+                        + SizeEstimate.of(args)
+                        + SizeEstimate.of(kwargs)
+                        + ROLE * context.roles().size();
     }
 
     long number() {
@@ -121,6 +127,9 @@ final class RemoteInvocation implements Outgoing {
                 .field("correlationId", context.correlationId())
                 .field("idempotencyKey", context.idempotencyKey());
         context.principal().ifPresent(name -> out.field(Headers.PRINCIPAL, name));
+        if (!context.roles().isEmpty()) {
+            out.field("roles", context.roles().stream().sorted().toList());
+        }
         out.end();
     }
 
@@ -152,7 +161,8 @@ final class RemoteInvocation implements Outgoing {
                         context.idempotencyKey(),
                         providers.session().supports(Feature.PRINCIPAL)
                                 ? context.principal().orElse("")
-                                : ""));
+                                : "",
+                        providers.session().supports(Feature.ROLES) ? context.roles() : Set.of()));
     }
 
     /** The notice that an invocation was cancelled. */
