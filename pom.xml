@@ -52,6 +52,8 @@
     <yasson.version>3.0.4</yasson.version>
     <parsson.version>1.1.7</parsson.version>
     <weld.version>5.1.6.Final</weld.version>
+    <h2.version>2.3.232</h2.version>
+    <postgresql.version>42.7.13</postgresql.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
@@ -66,7 +68,7 @@
     <javac.lint>-Xlint:-processing</javac.lint>
     <!-- docs/design-decisions.md says why these checks are off. -->
     <errorprone.options>-Xep:AnnotateFormatMethod:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:AnnotatedPackages=io.mpreg</errorprone.options>
-    <nullaway.options>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,jakarta.annotation.Resource,jakarta.ejb.EJB,org.jboss.arquillian.test.api.ArquillianResource -XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:HandleTestAssertionLibraries=true</nullaway.options>
+    <nullaway.options>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.persistence.PersistenceContext,org.jboss.arquillian.test.api.ArquillianResource -XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:HandleTestAssertionLibraries=true</nullaway.options>
 
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
@@ -155,6 +157,16 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
 
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>

@@ -13,6 +13,7 @@
   <name>MPREG :: Integration</name>
   <modules>
     <module>sample</module>
+    <module>orders</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>

@@ -26,6 +26,19 @@
       <artifactId>mpreg-ejb</artifactId>
       <type>ejb</type>
     </dependency>
+    <!-- The databases of the order desk, and the servlet that measures transactions -->
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
     <!-- Peers -->
     <dependency>
       <groupId>io.nats</groupId>

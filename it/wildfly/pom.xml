@@ -40,6 +40,13 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-orders</artifactId>
+      <version>${project.version}</version>
+      <type>war</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-liberty-config</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -133,6 +140,8 @@
             <mpreg.test.health>http://127.0.0.1:23300/health</mpreg.test.health>
             <mpreg.test.ear>${project.basedir}/../../mpreg-ear/target/mpreg.ear</mpreg.test.ear>
             <mpreg.test.sample>${project.basedir}/../sample/target/desk.war</mpreg.test.sample>
+            <mpreg.test.orders>${project.basedir}/../orders/target/orders.war</mpreg.test.orders>
+            <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
             <mpreg.test.api>${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar</mpreg.test.api>
             <mpreg.test.log>${project.build.directory}/base/log/server.log</mpreg.test.log>
           </systemPropertyVariables>

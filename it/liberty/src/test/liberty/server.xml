@@ -14,6 +14,7 @@
     <feature>mpHealth-4.0</feature>
     <feature>mpMetrics-5.1</feature>
     <feature>appSecurity-5.0</feature>
+    <feature>persistence-3.1</feature>
     <feature>pages-3.1</feature>
     <feature>localConnector-1.0</feature>
     <feature>usr:arquillian-support-jakarta-2.1</feature>

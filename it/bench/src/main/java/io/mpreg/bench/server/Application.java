@@ -5,5 +5,7 @@ public enum Application {
     /** MPREG itself. */
     MPREG,
     /** The earthquake desk. */
-    SAMPLE
+    SAMPLE,
+    /** The order desk. */
+    ORDERS
 }

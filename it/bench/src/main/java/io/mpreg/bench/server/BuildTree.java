@@ -39,6 +39,10 @@ public record BuildTree(Path root) {
         return root.resolve("it/sample/target/desk.war");
     }
 
+    Path orders() {
+        return root.resolve("it/orders/target/orders.war");
+    }
+
     /** The jar of the API. */
     Path api() {
         return only(root.resolve("mpreg-api/target"), "mpreg-api-[0-9.]*(-SNAPSHOT)?\\.jar");

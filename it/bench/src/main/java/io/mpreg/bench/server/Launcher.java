@@ -1,12 +1,16 @@
 package io.mpreg.bench.server;
 
 import java.io.IOException;
+import java.util.List;
 
 /** The start procedure of one application server. */
 interface Launcher {
 
-    /** Lays out the server's folder and starts its process; does not wait until it is ready. */
-    Process launch(NodeSpec spec) throws IOException, InterruptedException;
+    /** Lays out the server's folder. */
+    void install(NodeSpec spec, ServerSetup setup) throws IOException;
+
+    /** Starts the process of an installed server; does not wait until it is ready. */
+    Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException, InterruptedException;
 
     /** Makes a running server deploy the EAR once more; does not wait until it has. */
     void redeploy(NodeSpec spec) throws IOException;

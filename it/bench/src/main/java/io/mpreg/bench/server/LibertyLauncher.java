@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Starts Open Liberty with the configuration that the project ships, and nothing else. */
+/** Starts Open Liberty with the configuration that the project ships, plus drop-ins. */
 final class LibertyLauncher implements Launcher {
 
     private static final String SERVER = "mpreg";
@@ -22,7 +22,7 @@ final class LibertyLauncher implements Launcher {
     }
 
     @Override
-    public Process launch(NodeSpec spec) throws IOException {
+    public void install(NodeSpec spec, ServerSetup setup) throws IOException {
         Path server = server(spec);
         Folders.copy(tree.libertyConfig(), server);
         Files.createDirectories(server.resolve("mpreg"));
@@ -31,15 +31,31 @@ final class LibertyLauncher implements Launcher {
         if (spec.has(Application.MPREG)) {
             Files.copy(tree.ear(), apps.resolve("mpreg.ear"));
         }
-        if (spec.has(Application.SAMPLE)) {
-            Files.copy(tree.sample(), apps.resolve("desk.war"));
+        for (Path war : setup.allWars(spec, tree)) {
+            Files.copy(war, apps.resolve(war.getFileName()));
         }
         Path overrides = Files.createDirectories(server.resolve("configDropins/overrides"));
-        Files.writeString(overrides.resolve("node.xml"), overrides(spec));
+        Files.writeString(
+                overrides.resolve("node.xml"), overrides(spec, setup.allWars(spec, tree)));
         if (spec.isSecured()) {
             Files.writeString(overrides.resolve("users.xml"), TestUsers.libertyDropIn());
         }
-        Files.write(server.resolve("jvm.options"), List.of("-Xmx512m"));
+        if (setup.database().isPresent()) {
+            Files.copy(setup.database().get().driverJar(), server.resolve("driver.jar"));
+            Files.writeString(
+                    overrides.resolve("order-desk.xml"), dataSource(setup.database().get()));
+        }
+        if (setup.profile() == ServerSetup.Profile.LEAN) {
+            Path file = server.resolve("server.xml");
+            Files.writeString(file, Files.readString(file).replaceAll(".*mpMetrics.*", ""));
+        }
+    }
+
+    @Override
+    public Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException {
+        Files.writeString(
+                server(spec).resolve("jvm.options"),
+                "-Xmx512m\n" + String.join("\n", jvmOptions) + "\n");
         ProcessBuilder builder =
                 new ProcessBuilder(tree.liberty().resolve("bin/server").toString(), "run", SERVER);
         builder.environment().put("WLP_USER_DIR", spec.folder().resolve("usr").toString());
@@ -70,20 +86,20 @@ final class LibertyLauncher implements Launcher {
         return spec.folder().resolve("usr/servers").resolve(SERVER);
     }
 
-    private static String overrides(NodeSpec spec) {
+    private static String overrides(NodeSpec spec, List<Path> wars) {
         List<String> lines = new ArrayList<>();
         lines.add("<server>");
         lines.add("  <variable name=\"http.port\" value=\"" + spec.port() + "\"/>");
         for (Map.Entry<String, String> setting : spec.configuration().entrySet()) {
             lines.add(
                     "  <variable name=\""
-                            + escaped(setting.getKey())
+                            + Xml.escaped(setting.getKey())
                             + "\" value=\""
-                            + escaped(setting.getValue())
+                            + Xml.escaped(setting.getValue())
                             + "\"/>");
         }
-        if (spec.has(Application.SAMPLE)) {
-            lines.add("  <webApplication location=\"desk.war\" contextRoot=\"/desk\">");
+        for (Path war : wars) {
+            lines.add("  <webApplication location=\"" + war.getFileName() + "\">");
             lines.add("    <classloader commonLibraryRef=\"mpreg\"/>");
             lines.add("  </webApplication>");
         }
@@ -91,7 +107,22 @@ final class LibertyLauncher implements Launcher {
         return String.join("\n", lines) + "\n";
     }
 
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    private static String dataSource(Database database) {
+        return """
+                <server>
+                  <featureManager><feature>persistence-3.1</feature></featureManager>
+                  <dataSource jndiName="%s" type="java.sql.Driver">
+                    <jdbcDriver>
+                      <library><file name="${server.config.dir}/driver.jar"/></library>
+                    </jdbcDriver>
+                    <properties URL="%s" user="%s" password="%s"/>
+                  </dataSource>
+                </server>
+                """
+                .formatted(
+                        Database.JNDI_NAME,
+                        Xml.escaped(database.url()),
+                        Database.USER,
+                        TestUsers.PASSWORD);
     }
 }

@@ -23,7 +23,7 @@ final class Readiness {
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE).build();
 
     /**
-     * Waits until the node greets its clients and the sample answers; for a bare server, until it
+     * Waits until the node greets its clients and the samples answer; for a bare server, until it
      * answers HTTP at all.
      *
      * @throws IOException if the process ends or the limit passes before
@@ -54,7 +54,8 @@ final class Readiness {
         }
         return greets(spec)
                 && (!spec.has(Application.SAMPLE)
-                        || status(spec.http() + "/desk/api/summary") == 200);
+                        || status(spec.http() + "/desk/api/summary") == 200)
+                && (!spec.has(Application.ORDERS) || status(spec.http() + "/orders/") == 200);
     }
 
     private int status(String url) throws InterruptedException {

@@ -42,10 +42,22 @@ public final class Servers {
 
     /** Starts a server and waits until it is ready. */
     public RunningNode start(NodeSpec spec) throws IOException, InterruptedException {
+        install(spec, ServerSetup.standard(spec));
+        return run(spec, List.of());
+    }
+
+    /** Lays out a server in a fresh folder. */
+    public void install(NodeSpec spec, ServerSetup setup) throws IOException {
         Folders.remove(spec.folder());
         Files.createDirectories(spec.folder());
         Files.createDirectories(spec.data());
-        Process process = Launcher.of(spec.product(), tree).launch(spec);
+        Launcher.of(spec.product(), tree).install(spec, setup);
+    }
+
+    /** Starts an installed server, which may have run before, and waits until it is ready. */
+    public RunningNode run(NodeSpec spec, List<String> jvmOptions)
+            throws IOException, InterruptedException {
+        Process process = Launcher.of(spec.product(), tree).launch(spec, jvmOptions);
         remember(process.toHandle());
         try {
             new Readiness().await(spec, process.toHandle(), START_LIMIT);

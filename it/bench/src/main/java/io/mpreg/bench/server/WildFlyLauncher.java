@@ -19,15 +19,15 @@ final class WildFlyLauncher implements Launcher {
     }
 
     @Override
-    public Process launch(NodeSpec spec) throws IOException {
+    public void install(NodeSpec spec, ServerSetup setup) throws IOException {
         Path base = spec.folder().resolve("standalone");
         Folders.copy(tree.wildfly().resolve("standalone"), base);
         Path deployments = base.resolve("deployments");
         if (spec.has(Application.MPREG)) {
             Files.copy(tree.ear(), deployments.resolve("mpreg.ear"));
         }
-        if (spec.has(Application.SAMPLE)) {
-            Files.copy(tree.sample(), deployments.resolve("desk.war"));
+        for (Path war : setup.allWars(spec, tree)) {
+            Files.copy(war, deployments.resolve(war.getFileName()));
         }
         if (spec.isSecured()) {
             Path configuration = base.resolve("configuration");
@@ -42,6 +42,14 @@ final class WildFlyLauncher implements Launcher {
         Path api = Files.createDirectories(modules.resolve("mpreg/api/main"));
         Files.copy(tree.wildflyModule(), api.resolve("module.xml"));
         Files.copy(tree.api(), api.resolve("mpreg-api.jar"));
+        WildFlyConfiguration.apply(
+                setup, base.resolve("configuration/standalone-mpreg.xml"), modules);
+    }
+
+    @Override
+    public Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException {
+        Path base = spec.folder().resolve("standalone");
+        Path modules = spec.folder().resolve("modules");
         List<String> command = new ArrayList<>();
         command.add(tree.wildfly().resolve("bin/standalone.sh").toString());
         command.add("-c");
@@ -55,7 +63,10 @@ final class WildFlyLauncher implements Launcher {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .put("JBOSS_MODULEPATH", tree.wildfly().resolve("modules") + ":" + modules);
-        builder.environment().put("JAVA_OPTS", "-Xmx512m -Djava.net.preferIPv4Stack=true");
+        builder.environment()
+                .put(
+                        "JAVA_OPTS",
+                        "-Xmx512m -Djava.net.preferIPv4Stack=true " + String.join(" ", jvmOptions));
         builder.redirectErrorStream(true);
         builder.redirectOutput(spec.folder().resolve("console.log").toFile());
         return builder.start();

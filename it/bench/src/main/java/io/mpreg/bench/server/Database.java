@@ -1,0 +1,53 @@
+package io.mpreg.bench.server;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+
+/**
+ * The database behind the data source {@value #JNDI_NAME} of a test server.
+ *
+ * @param url a JDBC URL of H2 or PostgreSQL
+ */
+public record Database(String url) {
+
+    public static final String JNDI_NAME = "jdbc/order-desk";
+    public static final String USER = "orders";
+
+    /** Returns an H2 database inside the server. It survives a restart if the node's data does. */
+    static Database embedded(NodeSpec spec) {
+        Path folder =
+                spec.data().startsWith(spec.folder())
+                        ? spec.folder()
+                        : spec.folder()
+                                .resolveSibling(
+                                        "h2-" + Integer.toHexString(spec.data().hashCode()));
+        return new Database(
+                "jdbc:h2:"
+                        + folder.toAbsolutePath().resolve("order-desk")
+                        + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE");
+    }
+
+    /** Opens a connection from this process. */
+    public Connection connect() throws SQLException {
+        return DriverManager.getConnection(url, USER, TestUsers.PASSWORD);
+    }
+
+    Class<?> xaDataSource() {
+        return url.startsWith("jdbc:h2:")
+                ? org.h2.jdbcx.JdbcDataSource.class
+                : org.postgresql.xa.PGXADataSource.class;
+    }
+
+    Path driverJar() {
+        return Path.of(
+                URI.create(
+                        xaDataSource()
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toString()));
+    }
+}

@@ -1,0 +1,38 @@
+package io.mpreg.sample.orders;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import org.jspecify.annotations.Nullable;
+
+/** The desk's HTTP interface. */
+@Path("/")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class OrdersResource {
+
+    @Inject OrderDesk desk;
+    @Inject Bookkeeping bookkeeping;
+
+    @POST
+    @Path("orders")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public PlacedOrder place(@Nullable OrderForm form) {
+        if (form == null) {
+            throw new OrderDeclinedException("An order needs customer, article and cents.");
+        }
+        form.validate();
+        return desk.place(form);
+    }
+
+    @GET
+    @Path("summary")
+    public Summary summary() {
+        return bookkeeping.summary();
+    }
+}

@@ -1,0 +1,4 @@
+CREATE TABLE IF NOT EXISTS orders (id VARCHAR(36) PRIMARY KEY, customer VARCHAR(80) NOT NULL, article VARCHAR(80) NOT NULL, cents BIGINT NOT NULL, placed_at BIGINT NOT NULL)
+CREATE INDEX IF NOT EXISTS orders_by_time ON orders (placed_at DESC)
+CREATE TABLE IF NOT EXISTS invoices (id VARCHAR(36) PRIMARY KEY, order_id VARCHAR(36) NOT NULL, cents BIGINT NOT NULL, written_at BIGINT NOT NULL)
+CREATE INDEX IF NOT EXISTS invoices_by_order ON invoices (order_id)

@@ -1,0 +1,112 @@
+// Places orders over HTTP, and reloads the totals whenever the node publishes a change.
+import { connect } from "/mpreg/mpreg.js";
+
+const SHOWN_EVENTS = 12;
+const REFRESH_DELAY_MS = 150;
+const BURST = 50;
+const CUSTOMERS = ["Ada", "Barbara", "Edsger", "Grace", "Jim", "Leslie"];
+const ARTICLES = ["Espresso machine", "Desk lamp", "Office chair", "Keyboard", "Monitor"];
+
+const $ = (id) => document.getElementById(id);
+const pick = (list) => list[Math.floor(Math.random() * list.length)];
+const euros = (cents) => (cents / 100).toLocaleString("en", { style: "currency", currency: "EUR" });
+
+let declined = 0;
+let refreshTimer = null;
+
+function element(name, className, ...children) {
+  const node = Object.assign(document.createElement(name), { className });
+  node.append(...children);
+  return node;
+}
+
+const row = (...cells) => element("tr", "", ...cells);
+const cell = (content) => element("td", "", content);
+const amount = (cents) => element("td", "amount", euros(cents));
+const badge = (kind, text = kind) => cell(element("span", `badge ${kind}`, text));
+
+function orderRow({ placedAt, invoicedAt, customer, article, cents }) {
+  const invoice = invoicedAt ? badge("invoiced", `after ${invoicedAt - placedAt} ms`) : badge("waiting");
+  return row(cell(new Date(placedAt).toLocaleTimeString("en-GB")), cell(customer), cell(article), amount(cents), invoice);
+}
+
+function answer(text, failed = false) {
+  $("answer").textContent = text;
+  $("answer").classList.toggle("alarm", failed);
+}
+
+async function refresh() {
+  refreshTimer = null;
+  try {
+    const summary = await (await fetch("api/summary")).json();
+    const wrong = summary.duplicates + summary.orphans;
+    $("orders").textContent = summary.orders;
+    $("invoices").textContent = summary.invoices;
+    $("wrong").textContent = wrong;
+    $("wrong").classList.toggle("alarm", wrong > 0);
+    $("latest").replaceChildren(...summary.latest.map(orderRow));
+  } catch (error) {
+    answer(`The totals are not available: ${error.message}`, true);
+  }
+}
+
+function refreshSoon() {
+  refreshTimer ??= setTimeout(refresh, REFRESH_DELAY_MS);
+}
+
+async function place(order) {
+  try {
+    const response = await fetch("api/orders", {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify(order),
+    });
+    if (response.ok) {
+      answer(`Committed: ${order.article} for ${order.customer}, ${euros(order.cents)}.`);
+    } else if (response.status === 422) {
+      $("declined").textContent = ++declined;
+      answer(`${await response.text()} No order, no message, no invoice.`, true);
+    } else {
+      answer(`The order failed with HTTP ${response.status}.`, true);
+    }
+    refreshSoon();
+  } catch (error) {
+    answer(`The desk does not answer: ${error.message}`, true);
+  }
+}
+
+function showEvent({ topic, payload }) {
+  $("events").prepend(row(badge(topic.split(".").pop()), cell(payload.customer), amount(payload.cents)));
+  $("events").children[SHOWN_EVENTS]?.remove();
+  refreshSoon();
+}
+
+function showState(state) {
+  $("state").textContent = state;
+  $("state").classList.toggle("connected", state === "connected");
+  if (state === "connected") refreshSoon();
+}
+
+$("order").addEventListener("submit", (event) => {
+  event.preventDefault();
+  const { customer, article, total } = event.target.elements;
+  place({ customer: customer.value, article: article.value, cents: Math.round(total.value * 100) });
+});
+
+$("burst").addEventListener("click", async () => {
+  $("burst").disabled = true;
+  for (let i = 0; i < BURST; i++) {
+    await place({ customer: pick(CUSTOMERS), article: pick(ARTICLES), cents: 100 * Math.ceil(Math.random() * 1250) });
+  }
+  $("burst").disabled = false;
+});
+
+refresh();
+try {
+  const mpreg = await connect();
+  await mpreg.subscribe(["order-desk.#"], showEvent);
+  mpreg.onState(showState);
+  showState(mpreg.state);
+} catch {
+  showState("no live updates");
+}
