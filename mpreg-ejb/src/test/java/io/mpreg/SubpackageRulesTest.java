@@ -24,14 +24,24 @@ class SubpackageRulesTest {
     /** The subpackages of each system. Each one may use only those after it. */
     private static final Map<String, String> LAYERS =
             Map.of(
-                    "cache", "cluster cluster.protocol operation region store structure spi",
-                    "journal", "maintenance recovery log segment disk spi",
-                    "pubsub", "publish durable deliver buffer event backlog store spi",
-                    "queue", "live state capacity store spi",
-                    "rpc", "trigger durable run await provider graph spi",
-                    "session", "admin cache queue rpc topic core spi",
-                    "topic", "table",
-                    "transport", "spi");
+                    "cache",
+                    "cluster cluster.protocol operation region store structure spi",
+                    "cluster",
+                    "catalog link spi",
+                    "journal",
+                    "maintenance recovery log segment disk spi",
+                    "pubsub",
+                    "publish durable deliver buffer event backlog store spi",
+                    "queue",
+                    "live state capacity store spi",
+                    "rpc",
+                    "trigger durable run await provider graph spi",
+                    "session",
+                    "admin cache queue rpc topic core spi",
+                    "topic",
+                    "table",
+                    "transport",
+                    "spi");
 
     /** Implementations of a port, each with the one outside package that constructs it. */
     private static final Map<String, String> ADAPTERS =

@@ -55,7 +55,7 @@ public final class VirtualTime implements Clock, Timers {
             synchronized (this) {
                 next = tasks.peek();
                 if (next == null || next.due > until) {
-                    nanos = until;
+                    nanos = Math.max(nanos, until);
                     return;
                 }
                 tasks.poll();

@@ -1,0 +1,94 @@
+package io.mpreg.engine.cluster;
+
+import io.mpreg.engine.cluster.link.FrameBody;
+import io.mpreg.engine.cluster.link.MemberRequests;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.time.Clock;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The offsets of the other members' wall clocks, each measured once. No decision depends on them,
+ * but timestamps and logs of such a node mislead people, so a large one is reported.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ClockOffsets {
+    private static final Logger LOG = System.getLogger(ClockOffsets.class.getName());
+    private static final FrameType TIME = new FrameType(12, "time");
+    private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(1);
+    private static final long WARN_MILLIS = 5_000;
+
+    private final MemberRequests requests;
+    private final Clock clock;
+    private final Map<Member, OptionalLong> offsets = new ConcurrentHashMap<>();
+
+    ClockOffsets(MemberRequests requests, Clock clock) {
+        this.requests = requests;
+        this.clock = clock;
+        requests.onRequest(
+                TIME,
+                (from, request) ->
+                        CompletableFuture.completedFuture(
+                                FrameBody.write(out -> out.number(clock.millis()))));
+    }
+
+    void add(Member member) {
+        offsets.put(member, OptionalLong.empty());
+    }
+
+    void drop(Member member) {
+        offsets.remove(member);
+    }
+
+    long millis(Member member) {
+        return offsets.getOrDefault(member, OptionalLong.empty()).orElse(0);
+    }
+
+    /** Asks the members that have not been measured yet. */
+    void measure() {
+        offsets.forEach(
+                (member, offset) -> {
+                    if (offset.isEmpty()) {
+                        measure(member);
+                    }
+                });
+    }
+
+    private void measure(Member member) {
+        long start = clock.nanos();
+        var unused =
+                requests.ask(member, Lane.CONTROL, TIME, new byte[0], MAX_ROUND_TRIP)
+                        .thenAccept(
+                                reply ->
+                                        measured(
+                                                member,
+                                                FrameBody.read(reply).number(),
+                                                Duration.ofNanos(clock.nanos() - start)));
+    }
+
+    private void measured(Member member, long itsMillis, Duration roundTrip) {
+        long offset = itsMillis + roundTrip.toMillis() / 2 - clock.millis();
+        if (roundTrip.compareTo(MAX_ROUND_TRIP) <= 0
+                && offsets.replace(member, OptionalLong.empty(), OptionalLong.of(offset))
+                && Math.abs(offset) > WARN_MILLIS) {
+            LOG.log(
+                    Level.WARNING,
+                    "MPREG: the clock of node '"
+                            + LogText.of(member.node())
+                            + "' is "
+                            + Math.round(Math.abs(offset) / 1000.0)
+                            + " s "
+                            + (offset > 0 ? "ahead of" : "behind")
+                            + " this node's. The cluster works, but timestamps will mislead; synchronize the clocks");
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package io.mpreg.engine.cluster;
+
+import io.mpreg.engine.cluster.catalog.ReplicatedCatalog;
+import io.mpreg.engine.cluster.link.LinkCounter;
+import io.mpreg.engine.cluster.link.MemberLinks;
+import io.mpreg.engine.cluster.link.MemberRequests;
+import io.mpreg.engine.cluster.spi.Catalog;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.cluster.spi.FrameHandler;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberInfo;
+import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.time.HybridClock;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Timers;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node as a member of a cluster. The systems register their handlers, and then the node calls
+ * {@link #start}.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. Handlers and listeners must not block.
+ */
+public final class Cluster implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Cluster.class.getName());
+    private static final String NODE = "node";
+
+    private final ClusterSettings settings;
+    private final Group group;
+    private final Member self;
+    private final Timers timers;
+    private final HybridClock clock;
+    private final MemberLinks links;
+    private final MemberRequests requests;
+    private final ReplicatedCatalog catalog;
+    private final ClockOffsets offsets;
+    private final List<Consumer<Member>> joinListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Member>> lossListeners = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile List<Member> members;
+
+    /**
+     * Creates a member that is alone.
+     *
+     * @param version the product version, which the other members show
+     */
+    public Cluster(
+            ClusterSettings settings,
+            String version,
+            Group group,
+            Platform platform,
+            MemoryBudget memory) {
+        this.settings = settings;
+        this.group = group;
+        self = group.self();
+        members = List.of(self);
+        timers = platform.timers();
+        clock = new HybridClock(platform.clock());
+        links =
+                new MemberLinks(
+                        group,
+                        platform.workers(),
+                        clock,
+                        memory,
+                        settings.laneBytes(),
+                        this::interrupted);
+        requests = new MemberRequests(links, timers, memory);
+        catalog = new ReplicatedCatalog(self, settings, platform, links, memory);
+        offsets = new ClockOffsets(requests, platform.clock());
+        catalog.put(NODE, "version", version.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Begins to look for other members. */
+    public void start() {
+        announceUrl();
+        timers.schedule(settings.gossipInterval(), this::round);
+        group.start(
+                new Group.Listener() {
+                    @Override
+                    public void view(List<Member> view, boolean merged) {
+                        synchronized (Cluster.this) {
+                            if (!closed.get()) {
+                                install(List.copyOf(view), merged);
+                            }
+                        }
+                    }
+
+                    @Override
+                    public void receive(Member from, byte[] bytes, int offset, int length) {
+                        links.receive(from, bytes, offset, length);
+                    }
+                });
+    }
+
+    public ClusterSettings settings() {
+        return settings;
+    }
+
+    public Member self() {
+        return self;
+    }
+
+    /** Returns all members in their agreed order, this one included. */
+    public List<Member> members() {
+        return members;
+    }
+
+    /** Returns the member with a node id: the later one while the view holds two incarnations. */
+    public Optional<Member> member(String node) {
+        return members.stream()
+                .filter(member -> member.node().equals(node))
+                .reduce((first, second) -> second);
+    }
+
+    public MemberInfo describe(Member member) {
+        Map<String, byte[]> entries = catalog.entries(member, NODE);
+        return new MemberInfo(
+                member,
+                text(entries.get("version")),
+                text(entries.get("url")),
+                catalog.version(member),
+                offsets.millis(member));
+    }
+
+    private static String text(byte @Nullable [] value) {
+        return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the protocol version of another member; 0 before its first frame. */
+    public int version(Member member) {
+        return links.version(member);
+    }
+
+    public Catalog catalog() {
+        return catalog;
+    }
+
+    /** Returns the hybrid logical clock, which every batch of frames carries. */
+    public HybridClock clock() {
+        return clock;
+    }
+
+    /**
+     * Sends a copy of a frame of any size, without blocking. Frames keep their order per member and
+     * lane.
+     */
+    public SendResult send(Member to, Lane lane, FrameType type, byte[] body) {
+        return links.send(to, lane, type, body);
+    }
+
+    /** Sends a copy of a range of an array as a frame. */
+    public SendResult send(
+            Member to, Lane lane, FrameType type, byte[] body, int offset, int length) {
+        return links.send(to, lane, type, body, offset, length);
+    }
+
+    /** Runs a task once, on a worker, when a lane has room or its member has left. */
+    public void whenWritable(Member to, Lane lane, Runnable task) {
+        links.whenWritable(to, lane, task);
+    }
+
+    public void onFrame(FrameType type, FrameHandler handler) {
+        links.onFrame(type, handler);
+    }
+
+    /**
+     * Sends a request. It fails with the handler's error, or with {@code TIMED_OUT}, {@code
+     * UNAVAILABLE} for a lost member, or {@code LIMIT_REACHED} for a full lane.
+     */
+    public CompletableFuture<byte[]> ask(
+            Member to, Lane lane, FrameType type, byte[] body, Duration timeout) {
+        return requests.ask(to, lane, type, body, timeout);
+    }
+
+    public void onRequest(FrameType type, RequestHandler handler) {
+        requests.onRequest(type, handler);
+    }
+
+    /** Joins a future that depends on other members. A handler or listener must not call this. */
+    public <T extends @Nullable Object> T await(CompletableFuture<T> future) {
+        if (!future.isDone()) {
+            group.await(future);
+        }
+        return future.join();
+    }
+
+    /**
+     * Adds a listener for members that enter the view. Such a member discards frames until it has
+     * the view too, which is certain once its catalog entries arrive.
+     */
+    public void onJoined(Consumer<Member> listener) {
+        joinListeners.add(listener);
+    }
+
+    /**
+     * Adds a listener for possible losses of frames in both directions: the member has left the
+     * view and the catalog, or it is still in both but had excluded this node.
+     */
+    public void onLost(Consumer<Member> listener) {
+        lossListeners.add(listener);
+    }
+
+    /** Reports each metric with its name. */
+    public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
+        registry.accept("cluster.members", () -> members.size());
+        registry.accept("cluster.catalogRepairs", catalog::repairs);
+        for (LinkCounter counter : LinkCounter.values()) {
+            registry.accept(counter.metric(), () -> links.count(counter));
+        }
+    }
+
+    private void round() {
+        if (!closed.get()) {
+            timers.schedule(settings.gossipInterval(), this::round);
+            announceUrl();
+            catalog.gossip();
+            offsets.measure();
+        }
+    }
+
+    /* The group may learn its own address only from its peers. */
+    private void announceUrl() {
+        catalog.put(NODE, "url", group.url().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private synchronized void install(List<Member> view, boolean merged) {
+        List<Member> left = without(members, view);
+        List<Member> joined = without(view, members);
+        for (Member member : joined) {
+            catalog.add(member);
+            offsets.add(member);
+        }
+        members = view;
+        catalog.view(view);
+        left.forEach(links::close);
+        for (Member member : left) {
+            catalog.drop(member);
+            offsets.drop(member);
+        }
+        left.forEach(this::lost);
+        joined.forEach(links::open);
+        (merged ? without(view, List.of(self)) : joined).forEach(catalog::synchronize);
+        joined.forEach(member -> report(joinListeners, member));
+    }
+
+    private static List<Member> without(List<Member> all, List<Member> some) {
+        Set<Member> excluded = new HashSet<>(some);
+        return all.stream().filter(member -> !excluded.contains(member)).toList();
+    }
+
+    private void interrupted(Member member) {
+        lost(member);
+        catalog.synchronize(member);
+    }
+
+    private void lost(Member member) {
+        requests.lost(member);
+        report(lossListeners, member);
+    }
+
+    private static void report(List<Consumer<Member>> listeners, Member member) {
+        for (Consumer<Member> listener : listeners) {
+            try {
+                listener.accept(member);
+            } catch (RuntimeException e) {
+                LOG.log(Level.ERROR, "MPREG-1500: a listener for cluster members failed", e);
+            }
+        }
+    }
+
+    /** Sends the waiting frames and leaves the cluster. */
+    @Override
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            links.awaitDrained();
+            try {
+                group.close();
+            } finally {
+                install(List.of(self), false);
+            }
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.mpreg.engine.cluster.link;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Requests to other members, and the replies to theirs. A reply travels in the lane of its request.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. Futures complete on the receiving or
+ * the timer's thread.
+ */
+public final class MemberRequests {
+    private static final FrameType REQUEST = new FrameType(1, "request");
+    private static final FrameType REPLY = new FrameType(2, "reply");
+    private static final List<Lane> LANES = List.of(Lane.values());
+    private static final int MAX_OPEN = 65_536;
+
+    private final MemberLinks links;
+    private final Timers timers;
+    private final MemoryAccount waitingReplies;
+    private final Map<Integer, RequestHandler> handlers = new ConcurrentHashMap<>();
+    private final Map<Long, Open> open = new ConcurrentHashMap<>();
+    private final AtomicLong ids = new AtomicLong();
+
+    private record Open(Member to, FrameType type, CompletableFuture<byte[]> reply) {}
+
+    public MemberRequests(MemberLinks links, Timers timers, MemoryBudget memory) {
+        this.links = links;
+        this.timers = timers;
+        this.waitingReplies = memory.account("cluster replies");
+        links.onFrame(
+                REQUEST,
+                (from, bytes, at, length) -> requested(from, FrameBody.read(bytes, at, length)));
+        links.onFrame(
+                REPLY,
+                (from, bytes, at, length) -> replied(from, FrameBody.read(bytes, at, length)));
+    }
+
+    public void onRequest(FrameType type, RequestHandler handler) {
+        if (handlers.putIfAbsent(type.code(), handler) != null) {
+            throw new IllegalStateException(type + " has a handler already");
+        }
+    }
+
+    public CompletableFuture<byte[]> ask(
+            Member to, Lane lane, FrameType type, byte[] body, Duration timeout) {
+        Open request = new Open(to, type, new CompletableFuture<>());
+        if (open.size() >= MAX_OPEN) {
+            fail(
+                    request,
+                    ErrorCode.LIMIT_REACHED,
+                    MAX_OPEN + " requests to other nodes are open; try again later");
+            return request.reply;
+        }
+        long id = ids.incrementAndGet();
+        open.put(id, request);
+        Timers.Timer timer =
+                timers.schedule(
+                        timeout,
+                        () ->
+                                fail(
+                                        request,
+                                        ErrorCode.TIMED_OUT,
+                                        "no reply within " + timeout.toMillis() + " ms"));
+        var unused =
+                request.reply.whenComplete(
+                        (reply, failure) -> {
+                            open.remove(id);
+                            timer.cancel();
+                        });
+        byte[] frame =
+                FrameBody.write(
+                        out ->
+                                out.number(id)
+                                        .octet(lane.ordinal())
+                                        .octet(type.code())
+                                        .number(body.length)
+                                        .rest(body));
+        SendResult result = links.send(to, lane, REQUEST, frame);
+        if (result == SendResult.FULL) {
+            fail(request, ErrorCode.LIMIT_REACHED, "its link is full; try again later");
+        } else if (result == SendResult.NO_MEMBER) {
+            fail(request, ErrorCode.UNAVAILABLE, "it is not in the cluster");
+        }
+        return request.reply;
+    }
+
+    /** Fails the open requests to a member. */
+    public void lost(Member member) {
+        for (Open request : List.copyOf(open.values())) {
+            if (request.to.equals(member)) {
+                fail(request, ErrorCode.UNAVAILABLE, "the link to it was lost");
+            }
+        }
+    }
+
+    private static void fail(Open request, ErrorCode code, String reason) {
+        request.reply.completeExceptionally(
+                MpregException.of(
+                        code,
+                        "request '"
+                                + request.type.name()
+                                + "' to node '"
+                                + request.to.node()
+                                + "' failed: "
+                                + reason));
+    }
+
+    private void requested(Member from, BinaryReader in) {
+        long id = in.number();
+        Lane lane = LANES.get(Math.min(in.octet(), LANES.size() - 1));
+        int type = in.octet();
+        var unused =
+                answer(from, type, in.bytes(in.number()))
+                        .whenComplete(
+                                (body, failure) ->
+                                        reply(
+                                                from,
+                                                lane,
+                                                failure == null
+                                                        ? FrameBody.write(
+                                                                out ->
+                                                                        out.number(id)
+                                                                                .text("")
+                                                                                .number(body.length)
+                                                                                .rest(body))
+                                                        : refusal(id, failure)));
+    }
+
+    private CompletionStage<byte[]> answer(Member from, int type, byte[] body) {
+        RequestHandler handler = handlers.get(type);
+        if (handler == null) {
+            return CompletableFuture.failedFuture(
+                    MpregException.of(
+                            ErrorCode.PROTOCOL,
+                            "the other node does not know requests of type "
+                                    + type
+                                    + "; upgrade it"));
+        }
+        try {
+            return handler.answer(from, body);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static byte[] refusal(long id, Throwable failure) {
+        Throwable cause = Futures.unwrap(failure);
+        String code =
+                (cause instanceof MpregException typed ? typed.code() : ErrorCode.INTERNAL).id();
+        String text =
+                cause instanceof MpregException typed
+                        ? String.valueOf(typed.getMessage())
+                        : cause.toString();
+        return FrameBody.write(out -> out.number(id).text(code).text(text));
+    }
+
+    /* A reply waits for a full lane while the memory budget allows; otherwise the request times out. */
+    private void reply(Member to, Lane lane, byte[] frame) {
+        if (links.send(to, lane, REPLY, frame) == SendResult.FULL
+                && waitingReplies.reserve(frame.length)) {
+            links.whenWritable(
+                    to,
+                    lane,
+                    () -> {
+                        waitingReplies.release(frame.length);
+                        reply(to, lane, frame);
+                    });
+        }
+    }
+
+    private void replied(Member from, BinaryReader in) {
+        Open request = open.get(in.number());
+        if (request == null || !request.to.equals(from)) {
+            return;
+        }
+        String code = in.text();
+        if (code.isEmpty()) {
+            request.reply.complete(in.bytes(in.number()));
+        } else {
+            request.reply.completeExceptionally(
+                    MpregException.of(ErrorCode.of(code).orElse(ErrorCode.INTERNAL), in.text()));
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The links to the other members: bounded lanes, batches, requests. The cluster and its catalog
+ * send through them. Start at {@link io.mpreg.engine.cluster.link.MemberLinks}.
+ */
+@NullMarked
+package io.mpreg.engine.cluster.link;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.mpreg.engine.cluster.spi;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The port to group communication: agreed views of the members, and reliable messages between them.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. Only {@link #await} and {@link #close}
+ * may block.
+ */
+public interface Group extends AutoCloseable {
+
+    /** Returns this member. */
+    Member self();
+
+    /** Returns the address at which the others reach this member. */
+    String url();
+
+    /** Begins to look for other members. The node serves alone until a view arrives. */
+    void start(Listener listener);
+
+    /**
+     * Sends a message of at most 64 KiB. It arrives once and in order unless one side excludes the
+     * other from its view. The engine has one send in flight per member, and gathers frames
+     * meanwhile.
+     *
+     * @param message belongs to the group from now on
+     * @param done always called once, on any thread, when the group can take the next message for
+     *     this member
+     */
+    void send(Member to, byte[] message, int length, Runnable done);
+
+    /**
+     * Blocks until a future that depends on other members is done. A simulator runs its network
+     * meanwhile.
+     */
+    default void await(CompletableFuture<?> future) {
+        future.handle((value, failure) -> true).join();
+    }
+
+    /** Leaves the group, after the messages that were sent. */
+    @Override
+    void close();
+
+    /** The events of a group. */
+    interface Listener {
+        /**
+         * Installs a view. Calls are serial.
+         *
+         * @param members all members in their agreed order, this one included
+         * @param merged whether the view joins groups that were apart
+         */
+        void view(List<Member> members, boolean merged);
+
+        /**
+         * Handles a message, whose bytes are valid during the call. Calls are serial per sender.
+         */
+        void receive(Member from, byte[] bytes, int offset, int length);
+    }
+}

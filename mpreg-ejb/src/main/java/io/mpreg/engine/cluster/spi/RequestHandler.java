@@ -1,0 +1,10 @@
+package io.mpreg.engine.cluster.spi;
+
+import java.util.concurrent.CompletionStage;
+
+/** The receiver of one type of request. */
+@FunctionalInterface
+public interface RequestHandler {
+    /** Answers a request without blocking. A failure reaches the sender with its code and text. */
+    CompletionStage<byte[]> answer(Member from, byte[] request);
+}

@@ -1,0 +1,32 @@
+package io.mpreg.engine.time;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A hybrid logical clock. An effect has a greater stamp than its cause, on any node and whatever
+ * the wall clocks say. A stamp is the greatest wall clock seen, in milliseconds, followed by a
+ * counter of 16 bits.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class HybridClock {
+    private static final int COUNTER_BITS = 16;
+
+    private final Clock wall;
+    private final AtomicLong last = new AtomicLong();
+
+    public HybridClock(Clock wall) {
+        this.wall = wall;
+    }
+
+    /** Returns a stamp greater than all that this clock has issued or observed. */
+    public long next() {
+        return last.accumulateAndGet(
+                wall.millis() << COUNTER_BITS, (before, now) -> Math.max(before + 1, now));
+    }
+
+    /** Takes account of another node's stamp. */
+    public void observe(long stamp) {
+        last.accumulateAndGet(stamp, Math::max);
+    }
+}

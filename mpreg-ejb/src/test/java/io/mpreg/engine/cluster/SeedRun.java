@@ -1,0 +1,48 @@
+package io.mpreg.engine.cluster;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The seeds of a simulation, and its report. The system properties {@code seeds} and {@code seed}
+ * set their number and the first one.
+ */
+public final class SeedRun {
+    private final Map<String, Long> totals = new TreeMap<>();
+
+    private SeedRun() {}
+
+    /** One run of a simulation. */
+    public interface Scenario {
+        void run(long seed, SeedRun report) throws Exception;
+    }
+
+    /**
+     * Runs a scenario for each seed, 300 by default, and prints the totals. A failure names its
+     * seed.
+     */
+    public static Map<String, Long> all(String name, Scenario scenario) {
+        SeedRun report = new SeedRun();
+        long first = Long.getLong("seed", 1);
+        int seeds = Integer.getInteger("seeds", 300);
+        for (long seed = first; seed < first + seeds; seed++) {
+            try {
+                scenario.run(seed, report);
+            } catch (Exception | AssertionError e) {
+                throw new AssertionError(
+                        name + " failed; repeat it with: it/bench/simulate 1 " + seed + "\n" + e,
+                        e);
+            }
+        }
+        System.out.println("SIMULATION " + name + ": " + seeds + " seeds passed " + report.totals);
+        return report.totals;
+    }
+
+    public void count(String what, long amount) {
+        totals.merge(what, amount, Long::sum);
+    }
+
+    public void max(String what, long value) {
+        totals.merge(what, value, Math::max);
+    }
+}

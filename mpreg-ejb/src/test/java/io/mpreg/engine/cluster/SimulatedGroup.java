@@ -1,0 +1,138 @@
+package io.mpreg.engine.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.time.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * One process on a {@link SimulatedNetwork}: its end of the group, and timers and workers that stop
+ * when it does.
+ */
+public final class SimulatedGroup implements Group {
+    private final SimulatedNetwork network;
+    private final Member self;
+    private final Thread driver = Thread.currentThread();
+    private final List<Runnable> overdue = new ArrayList<>();
+    private volatile long clockOffset;
+    volatile Listener listener;
+    volatile List<Member> view;
+    volatile boolean paused;
+    volatile boolean dead;
+    long viewNumber;
+
+    SimulatedGroup(SimulatedNetwork network, Member self) {
+        this.network = network;
+        this.self = self;
+        view = List.of(self);
+    }
+
+    /** Sets the error of this process's wall clock. */
+    public SimulatedGroup clockOffset(Duration offset) {
+        clockOffset = offset.toMillis();
+        return this;
+    }
+
+    /** Returns a platform whose tasks run on the thread that advances the time. */
+    public Platform platform() {
+        VirtualTime time = network.time();
+        long origin = self.incarnation() >>> 14;
+        Clock clock =
+                new Clock() {
+                    @Override
+                    public long nanos() {
+                        return origin + time.nanos();
+                    }
+
+                    @Override
+                    public long millis() {
+                        return time.millis() + clockOffset;
+                    }
+                };
+        return new Platform(
+                clock, this::schedule, task -> schedule(Duration.ZERO, task), Thread::new);
+    }
+
+    Timers.Timer schedule(Duration delay, Runnable task) {
+        AtomicReference<Runnable> open = new AtomicReference<>(task);
+        network.time()
+                .schedule(
+                        delay,
+                        () ->
+                                run(
+                                        () -> {
+                                            Runnable due = open.getAndSet(null);
+                                            if (due != null) {
+                                                due.run();
+                                            }
+                                        }));
+        return () -> open.getAndSet(null) != null;
+    }
+
+    /** Runs a task now, after the pause, or never. */
+    void run(Runnable task) {
+        if (dead) {
+            return;
+        }
+        if (paused) {
+            overdue.add(task);
+        } else {
+            task.run();
+        }
+    }
+
+    void resume() {
+        paused = false;
+        List<Runnable> due = List.copyOf(overdue);
+        overdue.clear();
+        due.forEach(this::run);
+    }
+
+    @Override
+    public Member self() {
+        return self;
+    }
+
+    @Override
+    public String url() {
+        return "ws://" + self.node() + ".invalid/mpreg/fabric";
+    }
+
+    @Override
+    public void start(Listener listener) {
+        this.listener = listener;
+        network.agreeAfter(Duration.ofMillis(20));
+    }
+
+    @Override
+    public void send(Member to, byte[] message, int length, Runnable done) {
+        network.send(this, to, Arrays.copyOf(message, length), done);
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future) {
+        if (!Thread.currentThread().equals(driver)) {
+            Group.super.await(future);
+        }
+        for (int millis = 0; millis < 120_000 && !future.isDone(); millis++) {
+            network.advance(Duration.ofMillis(1));
+        }
+        assertThat(future).isDone();
+    }
+
+    @Override
+    public void close() {
+        dead = true;
+        network.agreeAfter(Duration.ofMillis(20));
+    }
+}

@@ -1,0 +1,281 @@
+package io.mpreg.engine.cluster;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.time.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * A seeded model of group communication on virtual time. Messages are reliable and ordered: a lost
+ * packet is a delay, a cut or a pause holds them back, and an exclusion loses them. Views follow
+ * faults after a delay and reach the members at different moments; a paused member keeps its old
+ * view.
+ *
+ * <p><b>Threads.</b> Any thread may send. One thread advances the time and injects faults.
+ */
+public final class SimulatedNetwork {
+    /** The time after which the views reflect any fault or repair. */
+    public static final Duration DETECTION = Duration.ofSeconds(4);
+
+    /** The bytes in flight to one member beyond which the sender must wait. */
+    private static final int WINDOW = 256 << 10;
+
+    private final VirtualTime time = new VirtualTime();
+    private final Random random;
+    private final Map<String, SimulatedGroup> groups = new LinkedHashMap<>();
+    private final Map<List<Member>, Pipe> pipes = new LinkedHashMap<>();
+    private final Set<List<String>> cuts = new HashSet<>();
+    private Interceptor interceptor = (from, to, message) -> message;
+    private double loss;
+    private long bytes;
+    private long views;
+
+    /** A hook that sees every message. */
+    public interface Interceptor {
+        /** Returns the message to deliver, or null to lose it above the reliable layer. */
+        byte[] intercept(String from, String to, byte[] message);
+    }
+
+    public SimulatedNetwork(long seed) {
+        random = new Random(new SplittableRandom(seed).nextLong());
+    }
+
+    public VirtualTime time() {
+        return time;
+    }
+
+    public void advance(Duration duration) {
+        time.advance(duration);
+    }
+
+    /** Creates a new incarnation of a node. */
+    public synchronized SimulatedGroup group(String node) {
+        SimulatedGroup group = new SimulatedGroup(this, new Member(node, random.nextLong()));
+        SimulatedGroup before = groups.remove(node);
+        if (before != null) {
+            before.dead = true;
+        }
+        groups.put(node, group);
+        return group;
+    }
+
+    /** Sets the share of packets that need a retransmission. */
+    public synchronized void loss(double share) {
+        loss = share;
+    }
+
+    public synchronized void intercept(Interceptor hook) {
+        interceptor = hook;
+    }
+
+    /** Returns the bytes that all members have sent. */
+    public synchronized long bytes() {
+        return bytes;
+    }
+
+    public void kill(String node) {
+        groups.get(node).dead = true;
+        release();
+        agreeAfter(Duration.ofMillis(1_500));
+    }
+
+    /** Cuts both directions between two nodes. */
+    public void cut(String one, String other) {
+        cutOneWay(one, other);
+        cutOneWay(other, one);
+    }
+
+    /** Cuts a node off from all others. */
+    public void isolate(String node) {
+        groups.keySet().forEach(other -> cut(node, other));
+    }
+
+    public void cutOneWay(String from, String to) {
+        cuts.add(List.of(from, to));
+        agreeAfter(Duration.ofSeconds(3));
+    }
+
+    /** Removes all cuts. */
+    public void heal() {
+        cuts.clear();
+        release();
+        agreeAfter(Duration.ofSeconds(1));
+    }
+
+    /** Stops a node's threads until {@link #resume}. */
+    public void pause(String node) {
+        groups.get(node).paused = true;
+        agreeAfter(Duration.ofSeconds(3));
+    }
+
+    public void resume(String node) {
+        groups.get(node).resume();
+        release();
+        agreeAfter(Duration.ofSeconds(1));
+    }
+
+    void send(SimulatedGroup from, Member to, byte[] message, Runnable done) {
+        synchronized (this) {
+            bytes += message.length;
+            SimulatedGroup target = groups.get(to.node());
+            byte[] passed = interceptor.intercept(from.self().node(), to.node(), message);
+            if (passed != null
+                    && !from.dead
+                    && target.self().equals(to)
+                    && !pipes.computeIfAbsent(
+                                    List.of(from.self(), to), key -> new Pipe(from, target))
+                            .add(passed, done)) {
+                return;
+            }
+        }
+        done.run();
+    }
+
+    private void release() {
+        List<Pipe> all;
+        synchronized (this) {
+            all = List.copyOf(pipes.values());
+        }
+        all.forEach(Pipe::deliver);
+    }
+
+    void agreeAfter(Duration delay) {
+        time.schedule(delay, this::agree);
+    }
+
+    /* Each running member joins the first subgroup with which it is fully connected. */
+    private synchronized void agree() {
+        List<List<SimulatedGroup>> subgroups = new ArrayList<>();
+        for (SimulatedGroup group : groups.values()) {
+            if (!group.dead && !group.paused && group.listener != null) {
+                subgroups.stream()
+                        .filter(
+                                all ->
+                                        cuts.isEmpty()
+                                                || all.stream()
+                                                        .noneMatch(
+                                                                other ->
+                                                                        isCut(group, other)
+                                                                                || isCut(
+                                                                                        other,
+                                                                                        group)))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                all -> all.add(group),
+                                () -> subgroups.add(new ArrayList<>(List.of(group))));
+            }
+        }
+        long number = ++views;
+        for (List<SimulatedGroup> subgroup : subgroups) {
+            List<Member> view = subgroup.stream().map(SimulatedGroup::self).toList();
+            boolean merged =
+                    subgroup.stream()
+                                    .map(group -> group.view)
+                                    .filter(old -> old.size() > 1)
+                                    .distinct()
+                                    .count()
+                            > 1;
+            subgroup.forEach(
+                    group ->
+                            group.schedule(
+                                    Duration.ofNanos(random.nextInt(5_000_000)),
+                                    () -> install(group, number, view, merged)));
+        }
+    }
+
+    private void install(SimulatedGroup group, long number, List<Member> view, boolean merged) {
+        if (number < group.viewNumber) {
+            return;
+        }
+        group.viewNumber = number;
+        List<Member> before = group.view;
+        if (before.equals(view)) {
+            return;
+        }
+        group.view = view;
+        group.listener.view(view, merged);
+        synchronized (this) {
+            Set<Member> staying = new HashSet<>(view);
+            for (Member member : before) {
+                Pipe pipe =
+                        staying.contains(member)
+                                ? null
+                                : pipes.remove(List.of(group.self(), member));
+                if (pipe != null) {
+                    pipe.packets.clear();
+                }
+            }
+        }
+    }
+
+    private boolean isCut(SimulatedGroup from, SimulatedGroup to) {
+        return !cuts.isEmpty() && cuts.contains(List.of(from.self().node(), to.self().node()));
+    }
+
+    /** The messages in flight from one member to another. */
+    private final class Pipe {
+        private final SimulatedGroup from;
+        private final SimulatedGroup to;
+
+        /** Each message with the time of its arrival. */
+        private final ArrayDeque<Map.Entry<Long, byte[]>> packets = new ArrayDeque<>(2);
+
+        private int inFlight;
+        private Runnable blocked;
+
+        Pipe(SimulatedGroup from, SimulatedGroup to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        /** Returns whether the window has room for more. */
+        boolean add(byte[] message, Runnable done) {
+            long delay = 100_000L + random.nextInt(900_000);
+            while (random.nextDouble() < loss) {
+                delay += 50_000_000;
+            }
+            packets.add(Map.entry(time.nanos() + delay, message));
+            time.schedule(Duration.ofNanos(delay), this::deliver);
+            inFlight += message.length;
+            blocked = inFlight > WINDOW ? done : null;
+            return blocked == null;
+        }
+
+        void deliver() {
+            while (true) {
+                byte[] message;
+                Runnable unblocked;
+                synchronized (SimulatedNetwork.this) {
+                    boolean held =
+                            packets.isEmpty()
+                                    || packets.peek().getKey() > time.nanos()
+                                    || to.paused
+                                    || isCut(from, to);
+                    message = held ? null : packets.remove().getValue();
+                    inFlight -= held ? 0 : message.length;
+                    unblocked = inFlight <= WINDOW || from.dead ? blocked : null;
+                    if (unblocked != null) {
+                        blocked = null;
+                    }
+                }
+                if (unblocked != null && from.dead) {
+                    unblocked.run();
+                } else if (unblocked != null) {
+                    from.run(unblocked);
+                }
+                if (message == null) {
+                    return;
+                }
+                to.run(() -> to.listener.receive(from.self(), message, 0, message.length));
+            }
+        }
+    }
+}
