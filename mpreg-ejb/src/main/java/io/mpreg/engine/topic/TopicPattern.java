@@ -37,6 +37,21 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
         return SegmentMatcher.matches(value, topic.value());
     }
 
+    /**
+     * Returns whether this pattern matches every topic that another one matches. The limits on the
+     * length of topics play no part.
+     */
+    public boolean covers(TopicPattern other) {
+        return other.isLiteral()
+                ? SegmentMatcher.matches(value, other.value)
+                : PatternRelations.covers(value, other.value);
+    }
+
+    /** Returns whether some topic, of any length, matches both patterns. */
+    public boolean overlaps(TopicPattern other) {
+        return PatternRelations.overlaps(value, other.value);
+    }
+
     @Override
     public int compareTo(TopicPattern other) {
         return value.compareTo(other.value);
