@@ -52,6 +52,7 @@
     <yasson.version>3.0.4</yasson.version>
     <parsson.version>1.1.7</parsson.version>
     <weld.version>5.1.6.Final</weld.version>
+    <derby.version>10.16.1.1</derby.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
     <jmh.version>1.37</jmh.version>

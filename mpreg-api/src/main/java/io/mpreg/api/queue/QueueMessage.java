@@ -3,6 +3,7 @@ package io.mpreg.api.queue;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.jta.TransactionMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param requiredAcks the number of acknowledgements that {@link Guarantee#QUORUM} needs, at least
  *     1
  * @param deliverAt the earliest time of delivery; with a delay as well, the later time applies
+ * @param transactions whether an injected client sends it within the caller's transaction; empty
+ *     for the client's mode
  * @since 0.1
  */
 public record QueueMessage(
@@ -46,7 +49,8 @@ public record QueueMessage(
         Optional<String> dedupeId,
         Optional<String> orderingKey,
         int requiredAcks,
-        Optional<Instant> deliverAt) {
+        Optional<Instant> deliverAt,
+        Optional<TransactionMode> transactions) {
 
     public QueueMessage {
         Objects.requireNonNull(topic, "topic");
@@ -58,6 +62,37 @@ public record QueueMessage(
         Objects.requireNonNull(dedupeId, "dedupeId");
         Objects.requireNonNull(orderingKey, "orderingKey");
         Objects.requireNonNull(deliverAt, "deliverAt");
+        Objects.requireNonNull(transactions, "transactions");
+    }
+
+    /** Creates a message with the client's transaction mode. */
+    public QueueMessage(
+            @Nullable Object payload,
+            Optional<String> topic,
+            Headers headers,
+            Optional<Ulid> messageId,
+            Guarantee guarantee,
+            int priority,
+            Duration delay,
+            Optional<Duration> timeToLive,
+            Optional<String> dedupeId,
+            Optional<String> orderingKey,
+            int requiredAcks,
+            Optional<Instant> deliverAt) {
+        this(
+                payload,
+                topic,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                delay,
+                timeToLive,
+                dedupeId,
+                orderingKey,
+                requiredAcks,
+                deliverAt,
+                Optional.empty());
     }
 
     /** Creates a message that may be delivered as soon as its delay is over. */
@@ -117,7 +152,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage headers(Headers all) {
@@ -133,7 +169,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage header(String name, String value) {
@@ -158,7 +195,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage guarantee(Guarantee promise) {
@@ -174,7 +212,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage priority(int value) {
@@ -190,7 +229,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage delay(Duration wait) {
@@ -206,7 +246,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage timeToLive(Duration life) {
@@ -222,7 +263,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage dedupeId(String id) {
@@ -238,7 +280,8 @@ public record QueueMessage(
                 Optional.of(id),
                 orderingKey,
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage orderingKey(String key) {
@@ -254,7 +297,8 @@ public record QueueMessage(
                 dedupeId,
                 Optional.of(key),
                 requiredAcks,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage requiredAcks(int receivers) {
@@ -270,7 +314,8 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 receivers,
-                deliverAt);
+                deliverAt,
+                transactions);
     }
 
     public QueueMessage deliverAt(Instant time) {
@@ -286,6 +331,28 @@ public record QueueMessage(
                 dedupeId,
                 orderingKey,
                 requiredAcks,
-                Optional.of(time));
+                Optional.of(time),
+                transactions);
+    }
+
+    /**
+     * Returns a copy that joins or ignores the caller's transaction, whatever the injected client's
+     * mode.
+     */
+    public QueueMessage transactions(TransactionMode mode) {
+        return new QueueMessage(
+                payload,
+                topic,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                delay,
+                timeToLive,
+                dedupeId,
+                orderingKey,
+                requiredAcks,
+                deliverAt,
+                Optional.of(mode));
     }
 }

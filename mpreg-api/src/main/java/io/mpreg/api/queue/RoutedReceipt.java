@@ -13,6 +13,8 @@ import java.util.List;
  * @param queues the queues that received a copy
  * @param matchedPatterns the patterns that matched
  * @param strategy the strategy that selected the queues
+ * @param awaitsCommit whether the message waits for the commit of the caller's transaction. Its
+ *     receivers are not yet known then
  * @since 0.1
  */
 public record RoutedReceipt(
@@ -20,10 +22,21 @@ public record RoutedReceipt(
         String correlationId,
         List<String> queues,
         List<String> matchedPatterns,
-        SendStrategy strategy) {
+        SendStrategy strategy,
+        boolean awaitsCommit) {
 
     public RoutedReceipt {
         queues = List.copyOf(queues);
         matchedPatterns = List.copyOf(matchedPatterns);
+    }
+
+    /** Creates the receipt of a message that waits for no commit. */
+    public RoutedReceipt(
+            Ulid messageId,
+            String correlationId,
+            List<String> queues,
+            List<String> matchedPatterns,
+            SendStrategy strategy) {
+        this(messageId, correlationId, queues, matchedPatterns, strategy, false);
     }
 }

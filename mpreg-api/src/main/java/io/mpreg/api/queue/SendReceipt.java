@@ -11,7 +11,20 @@ import io.mpreg.api.Ulid;
  * @param correlationId the id of its timeline
  * @param duplicate whether the queue dropped the message as a duplicate
  * @param durability the durability that the message had when the receipt was issued
+ * @param awaitsCommit whether the message waits for the commit of the caller's transaction. The
+ *     queue has not yet checked it for duplicates then
  * @since 0.1
  */
 public record SendReceipt(
-        Ulid messageId, String correlationId, boolean duplicate, Durability durability) {}
+        Ulid messageId,
+        String correlationId,
+        boolean duplicate,
+        Durability durability,
+        boolean awaitsCommit) {
+
+    /** Creates the receipt of a message that waits for no commit. */
+    public SendReceipt(
+            Ulid messageId, String correlationId, boolean duplicate, Durability durability) {
+        this(messageId, correlationId, duplicate, durability, false);
+    }
+}

@@ -2,6 +2,7 @@ package io.mpreg.api.rpc;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Priority;
+import io.mpreg.api.jta.TransactionMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +41,8 @@ import java.util.Optional;
  * @param priority the rank among the calls that wait at a provider
  * @param deadline the time at which unfinished commands time out, and after which a submitted
  *     request no longer runs
+ * @param transactions whether an injected client submits it within the caller's transaction; empty
+ *     for the client's mode
  * @since 0.1
  */
 public record RpcRequest(
@@ -53,7 +56,8 @@ public record RpcRequest(
         Guarantee delivery,
         boolean cacheable,
         Priority priority,
-        Optional<Instant> deadline) {
+        Optional<Instant> deadline,
+        Optional<TransactionMode> transactions) {
 
     /** Creates a request with normal priority and no deadline. */
     public RpcRequest(
@@ -110,6 +114,35 @@ public record RpcRequest(
         Objects.requireNonNull(delivery, "delivery");
         Objects.requireNonNull(priority, "priority");
         Objects.requireNonNull(deadline, "deadline");
+        Objects.requireNonNull(transactions, "transactions");
+    }
+
+    /** Creates a request with the client's transaction mode. */
+    public RpcRequest(
+            List<Command> commands,
+            Optional<String> requestId,
+            Optional<String> correlationId,
+            Optional<Duration> timeout,
+            boolean intermediate,
+            boolean summary,
+            boolean progress,
+            Guarantee delivery,
+            boolean cacheable,
+            Priority priority,
+            Optional<Instant> deadline) {
+        this(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                Optional.empty());
     }
 
     /** Creates a request of these commands. */
@@ -237,7 +270,8 @@ public record RpcRequest(
                 delivery,
                 content,
                 priority,
-                deadline);
+                deadline,
+                transactions);
     }
 
     /**
@@ -256,7 +290,8 @@ public record RpcRequest(
                 delivery,
                 cacheable,
                 urgency,
-                deadline);
+                deadline,
+                transactions);
     }
 
     /** Returns a copy with a deadline. */
@@ -272,7 +307,8 @@ public record RpcRequest(
                 delivery,
                 cacheable,
                 priority,
-                Optional.of(end));
+                Optional.of(end),
+                transactions);
     }
 
     private RpcRequest with(
@@ -295,6 +331,27 @@ public record RpcRequest(
                 delivery,
                 cacheable,
                 priority,
-                deadline);
+                deadline,
+                transactions);
+    }
+
+    /**
+     * Returns a copy that joins or ignores the caller's transaction, whatever the injected client's
+     * mode.
+     */
+    public RpcRequest transactions(TransactionMode mode) {
+        return new RpcRequest(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                Optional.of(mode));
     }
 }

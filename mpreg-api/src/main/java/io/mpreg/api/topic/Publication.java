@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.jta.TransactionMode;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeToLive the time after which the message expires; never if zero or empty
  * @param requiredAcks the acknowledgements that {@link Guarantee#QUORUM} needs in each queue, at
  *     least 1
+ * @param transactions whether an injected client sends it within the caller's transaction; empty
+ *     for the client's mode
  * @since 0.1
  */
 public record Publication(
@@ -41,7 +44,8 @@ public record Publication(
         Guarantee guarantee,
         Priority priority,
         Optional<Duration> timeToLive,
-        int requiredAcks) {
+        int requiredAcks,
+        Optional<TransactionMode> transactions) {
 
     public Publication {
         Objects.requireNonNull(topic, "topic");
@@ -50,6 +54,29 @@ public record Publication(
         Objects.requireNonNull(guarantee, "guarantee");
         Objects.requireNonNull(priority, "priority");
         Objects.requireNonNull(timeToLive, "timeToLive");
+        Objects.requireNonNull(transactions, "transactions");
+    }
+
+    /** Creates a publication with the client's transaction mode. */
+    public Publication(
+            String topic,
+            @Nullable Object payload,
+            Headers headers,
+            Optional<Ulid> messageId,
+            Guarantee guarantee,
+            Priority priority,
+            Optional<Duration> timeToLive,
+            int requiredAcks) {
+        this(
+                topic,
+                payload,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                timeToLive,
+                requiredAcks,
+                Optional.empty());
     }
 
     /** Creates a publication of normal priority that never expires. */
@@ -95,7 +122,15 @@ public record Publication(
 
     public Publication priority(Priority urgency) {
         return new Publication(
-                topic, payload, headers, messageId, guarantee, urgency, timeToLive, requiredAcks);
+                topic,
+                payload,
+                headers,
+                messageId,
+                guarantee,
+                urgency,
+                timeToLive,
+                requiredAcks,
+                transactions);
     }
 
     public Publication timeToLive(Duration life) {
@@ -107,7 +142,8 @@ public record Publication(
                 guarantee,
                 priority,
                 Optional.of(life),
-                requiredAcks);
+                requiredAcks,
+                transactions);
     }
 
     public Publication requiredAcks(int acknowledgements) {
@@ -119,11 +155,30 @@ public record Publication(
                 guarantee,
                 priority,
                 timeToLive,
-                acknowledgements);
+                acknowledgements,
+                transactions);
     }
 
     private Publication with(
             @Nullable Object value, Headers all, Optional<Ulid> id, Guarantee promise) {
-        return new Publication(topic, value, all, id, promise, priority, timeToLive, requiredAcks);
+        return new Publication(
+                topic, value, all, id, promise, priority, timeToLive, requiredAcks, transactions);
+    }
+
+    /**
+     * Returns a copy that joins or ignores the caller's transaction, whatever the injected client's
+     * mode.
+     */
+    public Publication transactions(TransactionMode mode) {
+        return new Publication(
+                topic,
+                payload,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                timeToLive,
+                requiredAcks,
+                Optional.of(mode));
     }
 }

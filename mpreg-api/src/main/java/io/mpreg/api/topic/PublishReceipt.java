@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param durables the persistent durable names that stored it; likewise none without a guarantee
  * @param duplicate whether this id was already published with {@link
  *     io.mpreg.api.Guarantee#EXACTLY_ONCE}, so that subscribers got only the earlier message
+ * @param awaitsCommit whether the message waits for the commit of the caller's transaction. Its
+ *     receivers are not yet known then
  * @since 0.1
  */
 public record PublishReceipt(
@@ -22,12 +24,24 @@ public record PublishReceipt(
         int matched,
         List<String> queues,
         List<String> durables,
-        boolean duplicate) {
+        boolean duplicate,
+        boolean awaitsCommit) {
 
     public PublishReceipt {
         // Most receipts name nothing, and copyOf may allocate even for an empty list.
         queues = queues.isEmpty() ? List.of() : List.copyOf(queues);
         durables = durables.isEmpty() ? List.of() : List.copyOf(durables);
+    }
+
+    /** Creates the receipt of a message that waits for no commit. */
+    public PublishReceipt(
+            Ulid messageId,
+            Optional<String> givenCorrelation,
+            int matched,
+            List<String> queues,
+            List<String> durables,
+            boolean duplicate) {
+        this(messageId, givenCorrelation, matched, queues, durables, duplicate, false);
     }
 
     /** Creates the receipt of a message that was not stored. */
@@ -45,7 +59,8 @@ public record PublishReceipt(
 
     /** Returns a copy that names the queues and durable names that stored the message. */
     public PublishReceipt keptBy(List<String> queue, List<String> durable, boolean known) {
-        return new PublishReceipt(messageId, givenCorrelation, matched, queue, durable, known);
+        return new PublishReceipt(
+                messageId, givenCorrelation, matched, queue, durable, known, awaitsCommit);
     }
 
     /**

@@ -45,7 +45,12 @@ class EveryOptionArrivesTest {
 
     /** Options that the client library carries out itself. */
     private static final Set<String> IN_THE_CLIENT =
-            Set.of("ConsumerSpec.autoAck", "SubscriptionSpec.credit");
+            Set.of(
+                    "QueueMessage.transactions",
+                    "Publication.transactions",
+                    "RpcRequest.transactions",
+                    "ConsumerSpec.autoAck",
+                    "SubscriptionSpec.credit");
 
     @TempDir static Path data;
 
