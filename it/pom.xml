@@ -14,6 +14,7 @@
   <modules>
     <module>sample</module>
     <module>orders</module>
+    <module>test</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>

@@ -111,6 +111,21 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
+          <!-- The test kit, which it/test packs as mpreg-test. -->
+          <execution>
+            <id>kit</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <includes>
+                <include>io/mpreg/test/**</include>
+                <include>io/mpreg/engine/time/VirtualTime*</include>
+                <include>io/mpreg/engine/queue/MemoryStore*</include>
+              </includes>
+            </configuration>
+          </execution>
           <execution>
             <id>health</id>
             <goals>

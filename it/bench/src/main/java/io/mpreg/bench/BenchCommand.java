@@ -1,6 +1,7 @@
 package io.mpreg.bench;
 
 import io.mpreg.bench.cache.CacheWorkload;
+import io.mpreg.bench.cluster.ClusterWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.kill.KillWorkload;
@@ -87,6 +88,7 @@ public final class BenchCommand {
         workloads.put("router", new RouterWorkload());
         workloads.put("monitor-cost", new MonitorCostWorkload(root));
         workloads.put("cache", new CacheWorkload(root));
+        workloads.put("cluster", new ClusterWorkload(root));
         return workloads;
     }
 }

@@ -43,9 +43,9 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private final ApplicationCleanup cleanup;
     private volatile boolean stopping;
 
-    private LocalNode(NodeSettings settings, Platform platform) {
+    private LocalNode(NodeSettings settings, Platform platform, Optional<NodeStores> stores) {
         this.info = settings.identity().info();
-        this.systems = new Systems(settings, info, platform);
+        this.systems = new Systems(settings, info, platform, stores);
         this.cleanup = new ApplicationCleanup(systems.router(), platform.timers());
         this.sessions =
                 new Sessions(
@@ -64,7 +64,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      * @throws io.mpreg.api.MpregStorageException if the data is unreadable or locked
      */
     public static LocalNode start(NodeSettings settings, Platform platform) {
-        return new LocalNode(settings, platform);
+        return new LocalNode(settings, platform, Optional.empty());
+    }
+
+    /** Starts a node on the given stores; it does not touch its data folder. */
+    public static LocalNode start(NodeSettings settings, Platform platform, NodeStores stores) {
+        return new LocalNode(settings, platform, Optional.of(stores));
     }
 
     @Override

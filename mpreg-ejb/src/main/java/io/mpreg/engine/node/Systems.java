@@ -14,6 +14,7 @@ import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -44,7 +45,7 @@ final class Systems implements AutoCloseable {
     private final PolicyBook policies;
     private final RpcEngine rpc;
     private final Exchange exchange;
-    private final JournalStore store;
+    private final QueueStore store;
     private final DurableStore durables;
     private final QueueEngine queues;
     private final CacheEngine cache;
@@ -58,7 +59,7 @@ final class Systems implements AutoCloseable {
      * @throws io.mpreg.api.MpregStorageException if the node's data cannot be read or are in use;
      *     nothing is left running then
      */
-    Systems(NodeSettings settings, NodeInfo info, Platform platform) {
+    Systems(NodeSettings settings, NodeInfo info, Platform platform, Optional<NodeStores> stores) {
         this.info = info;
         this.platform = platform;
         ulids = new UlidSource(platform.clock(), () -> ThreadLocalRandom.current().nextLong());
@@ -80,8 +81,13 @@ final class Systems implements AutoCloseable {
                                     Optional.empty(),
                                     memory));
             store =
-                    new JournalStore(
-                            settings.data().resolve("queues"), settings.journal(), platform, ulids);
+                    stores.isPresent()
+                            ? stores.get().queues()
+                            : new JournalStore(
+                                    settings.data().resolve("queues"),
+                                    settings.journal(),
+                                    platform,
+                                    ulids);
             started.push(store);
             queues =
                     track(
@@ -94,7 +100,7 @@ final class Systems implements AutoCloseable {
                                     monitor,
                                     store,
                                     memory));
-            durables = durables(settings);
+            durables = stores.isPresent() ? stores.get().durables() : durables(settings);
             exchange =
                     track(
                             new Exchange(
@@ -127,13 +133,17 @@ final class Systems implements AutoCloseable {
                 rpc.publishCommandEnds();
             }
             exchange.keepPublicationsIn(queues::existing);
-            JournalGauges.register(monitor, store);
+            journal().ifPresent(journal -> JournalGauges.register(monitor, journal));
             PubSubGauges.register(monitor, exchange);
             MemoryGauges.register(monitor, memory);
         } catch (RuntimeException | Error e) {
             close();
             throw e;
         }
+    }
+
+    private Optional<JournalStore> journal() {
+        return store instanceof JournalStore journal ? Optional.of(journal) : Optional.empty();
     }
 
     private DurableStore durables(NodeSettings settings) {
@@ -196,7 +206,7 @@ final class Systems implements AutoCloseable {
 
     /** Returns the status of the journal in the worst state; empty if no journal is open. */
     Optional<JournalStatus> storage() {
-        return Stream.of(store.status(), LazyDurables.status(durables))
+        return Stream.of(journal().flatMap(JournalStore::status), LazyDurables.status(durables))
                 .flatMap(Optional::stream)
                 .max(Comparator.comparing(JournalStatus::state));
     }

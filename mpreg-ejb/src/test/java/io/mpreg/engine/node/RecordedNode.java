@@ -27,6 +27,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
@@ -59,7 +60,7 @@ final class RecordedNode implements AutoCloseable {
         NodeSettings settings = NodeSettings.defaults(new NodeIdentity("recorded", "lab"), data);
         NodeInfo info = settings.identity().info();
         platform = new ServerPlatform(WorkerSettings.defaults(), Thread::new);
-        systems = new Systems(settings, info, platform.platform());
+        systems = new Systems(settings, info, platform.platform(), Optional.empty());
         sessions =
                 new Sessions(
                         SessionSettings.defaults(),

@@ -50,19 +50,27 @@ public final class VirtualTime implements Clock, Timers {
         synchronized (this) {
             until = nanos + time.toNanos();
         }
-        while (true) {
-            Task next;
-            synchronized (this) {
-                next = tasks.peek();
-                if (next == null || next.due > until) {
-                    nanos = Math.max(nanos, until);
-                    return;
-                }
-                tasks.poll();
-                nanos = Math.max(nanos, next.due);
-            }
-            next.action.run();
+        while (runNext(until)) {
+            // Each turn runs one task.
         }
+    }
+
+    /**
+     * Runs the next task that is due by a time; if there is none, moves there and returns false.
+     */
+    public boolean runNext(long until) {
+        Task next;
+        synchronized (this) {
+            next = tasks.peek();
+            if (next == null || next.due > until) {
+                nanos = Math.max(nanos, until);
+                return false;
+            }
+            tasks.poll();
+            nanos = Math.max(nanos, next.due);
+        }
+        next.action.run();
+        return true;
     }
 
     /** Returns the number of scheduled tasks. */

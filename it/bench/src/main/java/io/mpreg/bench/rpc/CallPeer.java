@@ -11,7 +11,15 @@ public interface CallPeer extends AutoCloseable {
 
     /** A clustered event bus of Vert.x, not started yet; empty if it is unavailable. */
     static Optional<CallPeer> vertx(Path root) throws Exception {
-        Optional<Class<?>> type = load(root, "vertx", "ClusteredBus");
+        return create(load(root, "vertx", "ClusteredBus"));
+    }
+
+    /** The executor of two Hazelcast members, not started yet; empty if it is unavailable. */
+    static Optional<CallPeer> hazelcast(Path root) throws Exception {
+        return create(load(root, "hazelcast", "MemberExecutor"));
+    }
+
+    private static Optional<CallPeer> create(Optional<Class<?>> type) throws Exception {
         return type.isEmpty()
                 ? Optional.empty()
                 : Optional.of((CallPeer) type.get().getConstructor().newInstance());

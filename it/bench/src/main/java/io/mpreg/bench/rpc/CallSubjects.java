@@ -45,15 +45,18 @@ final class CallSubjects implements AutoCloseable {
     }
 
     void mpreg(String url) {
+        mpreg("mpreg", FUNCTION, url, url);
+    }
+
+    void mpreg(String name, String function, String callerUrl, String providerUrl) {
         // A text in JSON has two quotes around it.
         String text = "x".repeat(Math.max(0, bytes - 2));
-        RemoteMpregClient provider = connect(url, "provider");
-        RemoteMpregClient caller = connect(url, "caller");
+        RemoteMpregClient provider = connect(providerUrl, "provider");
+        RemoteMpregClient caller = connect(callerUrl, "caller");
         provider.rpc()
                 .register(
-                        FunctionSpec.named(FUNCTION).concurrency(1000), call -> call.args().get(0));
-        subjects.add(
-                new CallSubject("mpreg", Map.of(), () -> caller.rpc().callAsync(FUNCTION, text)));
+                        FunctionSpec.named(function).concurrency(1000), call -> call.args().get(0));
+        subjects.add(new CallSubject(name, Map.of(), () -> caller.rpc().callAsync(function, text)));
     }
 
     private RemoteMpregClient connect(String url, String application) {
@@ -87,13 +90,21 @@ final class CallSubjects implements AutoCloseable {
     }
 
     void vertx(Path root) throws Exception {
-        Optional<CallPeer> found =
-                options.measures("vertx") ? CallPeer.vertx(root) : Optional.empty();
-        if (takesPart("vertx", found.isPresent(), "its jars cannot be fetched with Maven")) {
-            CallPeer vertx = found.orElseThrow();
-            vertx.start(bytes);
-            open.push(vertx);
-            subjects.add(new CallSubject("vertx", vertx.settings(), vertx::call));
+        embedded("vertx", options.measures("vertx") ? CallPeer.vertx(root) : Optional.empty());
+    }
+
+    void hazelcast(Path root) throws Exception {
+        embedded(
+                "hazelcast",
+                options.measures("hazelcast") ? CallPeer.hazelcast(root) : Optional.empty());
+    }
+
+    private void embedded(String name, Optional<CallPeer> found) throws Exception {
+        if (takesPart(name, found.isPresent(), "its jars cannot be fetched with Maven")) {
+            CallPeer peer = found.orElseThrow();
+            peer.start(bytes);
+            open.push(peer);
+            subjects.add(new CallSubject(name, peer.settings(), peer::call));
         }
     }
 

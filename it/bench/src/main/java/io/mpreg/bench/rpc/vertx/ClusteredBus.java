@@ -46,6 +46,7 @@ public final class ClusteredBus implements CallPeer {
     private static Future<Vertx> member(int port, int other) throws IOException {
         Config config = new Config().setProperty("hazelcast.logging.type", "none");
         config.setProperty("hazelcast.phone.home.enabled", "false");
+        config.setProperty("hazelcast.socket.bind.any", "false");
         NetworkConfig network = config.getNetworkConfig();
         network.setPort(port).setPortAutoIncrement(false).setReuseAddress(true);
         network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");

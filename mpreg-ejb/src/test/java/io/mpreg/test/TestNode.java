@@ -1,0 +1,170 @@
+package io.mpreg.test;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.node.NodeStores;
+import io.mpreg.engine.queue.MemoryStore;
+import java.lang.annotation.Annotation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A whole node without files or sockets, on virtual time, with the beans of an application.
+ *
+ * <p>Listeners, consumers and functions run on worker threads, as in a server; {@link #settle}
+ * waits for them. Time passes in {@link #advance}, and while the test is blocked in an operation
+ * that only a timer can end.
+ *
+ * <p><b>Threads.</b> The thread that starts a node drives and closes it. Its client is thread-safe.
+ */
+public final class TestNode implements AutoCloseable {
+    private static final Map<String, String> DEFAULTS = Map.of("mpreg.node.id", "test");
+
+    private final VirtualPlatform platform = new VirtualPlatform();
+    private final ApplicationCodec codec = Codecs.standard(Application.contextLoader());
+    private final LocalNode node;
+    private final MpregClient client;
+    private final Map<String, String> configuration;
+    private @Nullable BeanContainer container;
+
+    private TestNode(NodeSettings settings, Map<String, String> configuration) {
+        this.configuration = configuration;
+        node =
+                LocalNode.start(
+                        settings,
+                        platform.platform(),
+                        new NodeStores(new MemoryStore(), new UnsavedDurables()));
+        client = node.client("test", codec);
+        platform.skipWaitsOf(Thread.currentThread());
+    }
+
+    /** Starts a node with the default configuration; the beans are ready when this returns. */
+    public static TestNode start(Class<?>... beans) {
+        return start(Map.of(), beans);
+    }
+
+    /**
+     * Starts a node; the beans are ready when this returns.
+     *
+     * @param configuration keys of the node and of the injected client, as in a server
+     * @throws MpregConfigException naming each unknown key and each invalid value
+     */
+    public static TestNode start(Map<String, String> configuration, Class<?>... beans) {
+        Map<String, String> keys = new TreeMap<>(DEFAULTS);
+        keys.putAll(configuration);
+        TestNode started = new TestNode(settings(keys), keys);
+        try {
+            if (beans.length > 0) {
+                started.deploy(beans);
+            }
+            return started;
+        } catch (RuntimeException | Error e) {
+            started.close();
+            throw e;
+        }
+    }
+
+    private static NodeSettings settings(Map<String, String> keys) {
+        List<String> problems = new ArrayList<>();
+        for (String key : keys.keySet()) {
+            if (!key.startsWith(NodeConfiguration.PREFIX)) {
+                problems.add(key + " is not a key of MPREG: these begin with 'mpreg.'");
+            } else if (key.equals("mpreg.node.data-dir")
+                    || key.equals(ApplicationSettings.URL)
+                    || key.startsWith("mpreg.cluster.")) {
+                problems.add(key + " cannot be set: a test node has neither files nor sockets");
+            }
+        }
+        if (problems.isEmpty()) {
+            NodeConfiguration read =
+                    NodeConfiguration.read(
+                            key -> Optional.ofNullable(keys.get(key)), keys.keySet());
+            read.unknown(keys.keySet()).forEach(key -> problems.add(key.toString()));
+            ApplicationSettings.KEYS
+                    .unknown(keys.keySet())
+                    .forEach(key -> problems.add(key.toString()));
+            if (problems.isEmpty()) {
+                return read.node();
+            }
+        }
+        throw MpregConfigException.of(problems);
+    }
+
+    private BeanContainer deploy(Class<?>... beans) {
+        BeanContainer started = BeanContainer.start(node, platform, configuration, beans);
+        container = started;
+        settle();
+        return started;
+    }
+
+    /** Returns the test's client of the node. */
+    public MpregClient client() {
+        return client;
+    }
+
+    /** Returns a bean, as an injection point of that type would get it. */
+    public <T> T bean(Class<T> type, Annotation... qualifiers) {
+        return container().bean(type, qualifiers);
+    }
+
+    /** Fills the injection points of an object that is not a bean. */
+    public void inject(Object target) {
+        container().inject(target);
+    }
+
+    private BeanContainer container() {
+        return container == null ? deploy() : container;
+    }
+
+    /**
+     * Waits until every listener, consumer and function has returned or is blocked. No virtual time
+     * passes.
+     *
+     * @throws AssertionError if they are still at work after a minute of real time
+     */
+    public void settle() {
+        platform.settle();
+    }
+
+    /** Lets virtual time pass. Timers fire in order, and the node settles after each. */
+    public void advance(Duration time) {
+        if (time.isNegative()) {
+            throw MpregRequestException.field("time", "it must not be negative, was " + time);
+        }
+        platform.advance(time);
+    }
+
+    /** Returns the virtual time, which starts at the first instant of 2026. */
+    public Instant now() {
+        return Instant.ofEpochMilli(platform.platform().clock().millis());
+    }
+
+    /** Stops the beans, the node and its threads. */
+    @Override
+    public void close() {
+        BeanContainer beans = container;
+        container = null;
+        platform.interruptWorkers();
+        try (platform;
+                codec;
+                node) {
+            if (beans != null) {
+                beans.close();
+            }
+        }
+    }
+}
