@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A store that accepts durable subscriptions and saves nothing, so their messages stay on the heap.
  */
-final class UnsavedDurables implements DurableStore {
+public final class UnsavedDurables implements DurableStore {
     @Override
     public void replay(Visitor found) {}
 

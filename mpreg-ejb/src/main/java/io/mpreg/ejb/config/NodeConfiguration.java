@@ -4,6 +4,7 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.node.NodeSettings;
@@ -100,7 +101,8 @@ public record NodeConfiguration(
                         queues.journal(),
                         systems.cache(),
                         systems.monitor(),
-                        transport.session(gate, socket, pubSub));
+                        transport.session(gate, socket, pubSub),
+                        ClusterSettings.defaults());
         CLUSTER_KEYS.forEach(
                 key -> keys.withoutEffect(key, "this version has no cluster or federation"));
         if (!keys.problems().isEmpty()) {

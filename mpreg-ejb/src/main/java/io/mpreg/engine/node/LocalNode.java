@@ -8,6 +8,8 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.engine.cache.CacheEngine;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.journal.spi.JournalStatus;
@@ -43,9 +45,13 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private final ApplicationCleanup cleanup;
     private volatile boolean stopping;
 
-    private LocalNode(NodeSettings settings, Platform platform, Optional<NodeStores> stores) {
+    LocalNode(
+            NodeSettings settings,
+            Platform platform,
+            Optional<NodeStores> stores,
+            Optional<Group> group) {
         this.info = settings.identity().info();
-        this.systems = new Systems(settings, info, platform, stores);
+        this.systems = new Systems(settings, info, platform, stores, group);
         this.cleanup = new ApplicationCleanup(systems.router(), platform.timers());
         this.sessions =
                 new Sessions(
@@ -64,12 +70,17 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      * @throws io.mpreg.api.MpregStorageException if the data is unreadable or locked
      */
     public static LocalNode start(NodeSettings settings, Platform platform) {
-        return new LocalNode(settings, platform, Optional.empty());
+        return new LocalNode(settings, platform, Optional.empty(), Optional.empty());
     }
 
     /** Starts a node on the given stores; it does not touch its data folder. */
     public static LocalNode start(NodeSettings settings, Platform platform, NodeStores stores) {
-        return new LocalNode(settings, platform, Optional.of(stores));
+        return new LocalNode(settings, platform, Optional.of(stores), Optional.empty());
+    }
+
+    /** Starts a node that joins a cluster through a group, which it starts and closes. */
+    public static LocalNode start(NodeSettings settings, Platform platform, Group group) {
+        return new LocalNode(settings, platform, Optional.empty(), Optional.of(group));
     }
 
     @Override
@@ -128,6 +139,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /** Returns the entry point for connections. */
     public Sessions sessions() {
         return sessions;
+    }
+
+    /** Returns the cluster; empty for a node that is configured to be alone. */
+    public Optional<Cluster> cluster() {
+        return systems.cluster();
     }
 
     public Router router() {

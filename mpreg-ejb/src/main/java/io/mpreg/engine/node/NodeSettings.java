@@ -1,6 +1,7 @@
 package io.mpreg.engine.node;
 
 import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
@@ -27,6 +28,7 @@ import java.util.Objects;
  * @param cache the limits of the cache
  * @param monitor the recording of events
  * @param session the limits of connections
+ * @param cluster the settings of gossip and links
  */
 public record NodeSettings(
         NodeIdentity identity,
@@ -40,7 +42,8 @@ public record NodeSettings(
         JournalSettings journal,
         CacheSettings cache,
         MonitorSettings monitor,
-        SessionSettings session) {
+        SessionSettings session,
+        ClusterSettings cluster) {
 
     public NodeSettings {
         Objects.requireNonNull(identity, "identity");
@@ -54,6 +57,7 @@ public record NodeSettings(
         Objects.requireNonNull(cache, "cache");
         Objects.requireNonNull(monitor, "monitor");
         Objects.requireNonNull(session, "session");
+        Objects.requireNonNull(cluster, "cluster");
     }
 
     /** Two fifths of the heap. */
@@ -75,6 +79,7 @@ public record NodeSettings(
                 JournalSettings.defaults(),
                 CacheSettings.defaults(),
                 MonitorSettings.defaults(),
-                SessionSettings.defaults());
+                SessionSettings.defaults(),
+                ClusterSettings.defaults());
     }
 }

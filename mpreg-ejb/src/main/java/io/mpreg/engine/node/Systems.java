@@ -4,6 +4,8 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -41,6 +43,7 @@ final class Systems implements AutoCloseable {
     private final Gate gate;
     private final MemoryBudget memory;
     private final NodeMonitor monitor;
+    private final Optional<Cluster> cluster;
     private final UnifiedRouter router;
     private final PolicyBook policies;
     private final RpcEngine rpc;
@@ -59,7 +62,12 @@ final class Systems implements AutoCloseable {
      * @throws io.mpreg.api.MpregStorageException if the node's data cannot be read or are in use;
      *     nothing is left running then
      */
-    Systems(NodeSettings settings, NodeInfo info, Platform platform, Optional<NodeStores> stores) {
+    Systems(
+            NodeSettings settings,
+            NodeInfo info,
+            Platform platform,
+            Optional<NodeStores> stores,
+            Optional<Group> group) {
         this.info = info;
         this.platform = platform;
         ulids = new UlidSource(platform.clock(), () -> ThreadLocalRandom.current().nextLong());
@@ -67,6 +75,16 @@ final class Systems implements AutoCloseable {
         memory = new MemoryBudget(settings.memory(), platform.workers());
         try {
             monitor = track(new NodeMonitor(settings.monitor(), info, platform, ulids));
+            cluster =
+                    group.map(
+                            peers ->
+                                    track(
+                                            new Cluster(
+                                                    settings.cluster(),
+                                                    info.version(),
+                                                    peers,
+                                                    platform,
+                                                    memory)));
             router = new UnifiedRouter(info, settings.router(), platform.clock());
             policies = new PolicyBook(router, settings.router().policies());
             cache =
@@ -136,10 +154,16 @@ final class Systems implements AutoCloseable {
             journal().ifPresent(journal -> JournalGauges.register(monitor, journal));
             PubSubGauges.register(monitor, exchange);
             MemoryGauges.register(monitor, memory);
+            cluster.ifPresent(this::join);
         } catch (RuntimeException | Error e) {
             close();
             throw e;
         }
+    }
+
+    private void join(Cluster members) {
+        members.metrics(monitor::gauge);
+        members.start();
     }
 
     private Optional<JournalStore> journal() {
@@ -178,6 +202,10 @@ final class Systems implements AutoCloseable {
 
     NodeMonitor monitor() {
         return monitor;
+    }
+
+    Optional<Cluster> cluster() {
+        return cluster;
     }
 
     UnifiedRouter router() {

@@ -21,6 +21,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.pubsub.PubSubTestSettings;
 import java.nio.file.Path;
@@ -67,7 +68,8 @@ class GuaranteedPublicationTest {
                 all.journal(),
                 all.cache(),
                 all.monitor(),
-                all.session());
+                all.session(),
+                ClusterSettings.defaults());
     }
 
     @AfterEach

@@ -18,6 +18,7 @@ import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.route.MessageKind;
 import java.nio.file.Path;
@@ -73,7 +74,8 @@ class RoutingPoliciesTest {
                 all.journal(),
                 all.cache(),
                 all.monitor(),
-                all.session());
+                all.session(),
+                ClusterSettings.defaults());
     }
 
     @AfterEach

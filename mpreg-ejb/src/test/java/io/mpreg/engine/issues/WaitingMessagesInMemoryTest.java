@@ -13,6 +13,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -230,6 +231,7 @@ class WaitingMessagesInMemoryTest {
                 all.journal(),
                 all.cache(),
                 all.monitor(),
-                all.session());
+                all.session(),
+                ClusterSettings.defaults());
     }
 }

@@ -60,7 +60,9 @@ final class RecordedNode implements AutoCloseable {
         NodeSettings settings = NodeSettings.defaults(new NodeIdentity("recorded", "lab"), data);
         NodeInfo info = settings.identity().info();
         platform = new ServerPlatform(WorkerSettings.defaults(), Thread::new);
-        systems = new Systems(settings, info, platform.platform(), Optional.empty());
+        systems =
+                new Systems(
+                        settings, info, platform.platform(), Optional.empty(), Optional.empty());
         sessions =
                 new Sessions(
                         SessionSettings.defaults(),

@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
@@ -43,7 +44,8 @@ final class WireNode implements AutoCloseable {
                 all.journal(),
                 all.cache(),
                 all.monitor(),
-                session);
+                session,
+                ClusterSettings.defaults());
     }
 
     /** A new connection of a remote client. */

@@ -3,6 +3,7 @@ package io.mpreg.bench.queue;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeIdentity;
@@ -43,7 +44,8 @@ public final class EngineNode implements AutoCloseable {
                                 preset.journal(),
                                 preset.cache(),
                                 monitor,
-                                preset.session()),
+                                preset.session(),
+                                ClusterSettings.defaults()),
                         new Platform(Clock.system(), timers, workers, EngineNode::thread));
     }
 

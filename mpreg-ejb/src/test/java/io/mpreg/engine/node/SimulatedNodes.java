@@ -1,0 +1,137 @@
+package io.mpreg.engine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.engine.cluster.SimulatedGroup;
+import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.test.UnsavedDurables;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Whole nodes on a {@link SimulatedNetwork}. Their timers and workers run only while the test
+ * advances the time.
+ */
+public final class SimulatedNodes implements AutoCloseable {
+    private final SimulatedNetwork network;
+    private final Path data;
+    private final UnaryOperator<NodeSettings> change;
+    private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
+    private Supplier<Optional<NodeStores>> stores = Optional::empty;
+
+    public SimulatedNodes(long seed, Path data) {
+        this(seed, data, settings -> settings);
+    }
+
+    public SimulatedNodes(long seed, Path data, UnaryOperator<NodeSettings> change) {
+        this.network = new SimulatedNetwork(seed);
+        this.data = data;
+        this.change = change;
+    }
+
+    /** Gives the nodes that start from now on empty stores on the heap: no files and no threads. */
+    public SimulatedNodes inMemory() {
+        stores = () -> Optional.of(new NodeStores(new MemoryStore(), new UnsavedDurables()));
+        return this;
+    }
+
+    public SimulatedNetwork network() {
+        return network;
+    }
+
+    /** Starts nodes and lets them find each other. */
+    public SimulatedNodes start(String... ids) {
+        for (String id : ids) {
+            start(network.group(id));
+        }
+        advance(Duration.ofMillis(100));
+        return this;
+    }
+
+    /** Starts a node without advancing the time. */
+    public LocalNode start(SimulatedGroup group) {
+        String id = group.self().node();
+        NodeSettings settings =
+                NodeSettings.defaults(new NodeIdentity(id, "lab"), data.resolve(id));
+        nodes.put(
+                id,
+                new LocalNode(
+                        change.apply(settings),
+                        group.platform(),
+                        stores.get(),
+                        Optional.of(group)));
+        return node(id);
+    }
+
+    public LocalNode node(String id) {
+        return Objects.requireNonNull(nodes.get(id), id);
+    }
+
+    /** Returns a new in-process client of a node. */
+    public MpregClient client(String id) {
+        return node(id).client("test", Codecs.plain());
+    }
+
+    public void advance(Duration time) {
+        network.advance(time);
+    }
+
+    /** Advances the time, by two minutes at most, until a stage completes. */
+    public <T> T await(CompletionStage<T> stage) {
+        CompletableFuture<T> future = stage.toCompletableFuture();
+        for (int millis = 0; millis < 120_000 && !future.isDone(); millis++) {
+            advance(Duration.ofMillis(1));
+        }
+        assertThat(future).isDone();
+        return future.join();
+    }
+
+    /** Runs a blocking call on another thread, and advances the time while that thread waits. */
+    public <T> T blocking(Supplier<T> call) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread thread =
+                new Thread(
+                        () -> {
+                            var unused = result.completeAsync(call, Runnable::run);
+                        });
+        thread.setDaemon(true);
+        thread.start();
+        for (int millis = 0; millis < 120_000 && !result.isDone(); ) {
+            LockSupport.parkNanos(200_000);
+            if (thread.getState() != Thread.State.RUNNABLE) {
+                advance(Duration.ofMillis(1));
+                millis++;
+            }
+        }
+        return await(result);
+    }
+
+    /** Stops a node in an orderly way. */
+    public void stop(String id) {
+        nodes.remove(id).close();
+    }
+
+    /** Ends a node without a word to the others. */
+    public void kill(String id) {
+        network.kill(id);
+        stop(id);
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(nodes.keySet()).forEach(this::kill);
+    }
+}
