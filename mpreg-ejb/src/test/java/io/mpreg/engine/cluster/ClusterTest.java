@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.cluster.SimulatedMembers.Process;
+import io.mpreg.engine.cluster.SimulatedMembers.Incarnation;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.SendResult;
@@ -23,11 +23,11 @@ class ClusterTest {
     private static final FrameType DATA = new FrameType(200, "data");
 
     private final SimulatedMembers members = new SimulatedMembers(1, 3);
-    private final Process a = members.get(0);
-    private final Process b = members.get(1);
-    private final Process c = members.get(2);
+    private final Incarnation a = members.get(0);
+    private final Incarnation b = members.get(1);
+    private final Incarnation c = members.get(2);
 
-    private static List<byte[]> inbox(Process process) {
+    private static List<byte[]> inbox(Incarnation process) {
         List<byte[]> frames = new ArrayList<>();
         process.cluster.onFrame(
                 DATA,
@@ -36,7 +36,7 @@ class ClusterTest {
         return frames;
     }
 
-    private int fill(Process from, Process to) {
+    private int fill(Incarnation from, Incarnation to) {
         int sent = 0;
         while (from.cluster.send(to.self(), Lane.MESSAGES, DATA, new byte[1_000])
                 == SendResult.QUEUED) {
@@ -45,7 +45,7 @@ class ClusterTest {
         return sent;
     }
 
-    private CompletableFuture<byte[]> ask(Process to) {
+    private CompletableFuture<byte[]> ask(Incarnation to) {
         return a.cluster.ask(
                 to.self(), Lane.MESSAGES, DATA, new byte[] {7}, Duration.ofSeconds(30));
     }
@@ -112,7 +112,7 @@ class ClusterTest {
 
     @Test
     void aClockThatIsAnHourOffIsMeasuredAndChangesNoOrder() {
-        Process late =
+        Incarnation late =
                 members.start(members.network.group("late").clockOffset(Duration.ofHours(-1)));
         late.put("k", "v");
         long cause = a.cluster.clock().next();

@@ -2,7 +2,7 @@ package io.mpreg.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.cluster.SimulatedMembers.Process;
+import io.mpreg.engine.cluster.SimulatedMembers.Incarnation;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -59,7 +59,7 @@ class MembershipSimulationTest {
                     work(members.running.get(node));
                 }
                 members.advance(random.nextBoolean() ? random.nextInt(8) : random.nextInt(800));
-                for (Process process : members.running.values()) {
+                for (Incarnation process : members.running.values()) {
                     assertThat(process.cluster.members().containsAll(process.watched.keySet()))
                             .as("entries leave with their owner")
                             .isTrue();
@@ -67,7 +67,7 @@ class MembershipSimulationTest {
             }
             heal();
             report.max("slowest agreement after healing, ms", members.converge());
-            for (Process process : members.running.values()) {
+            for (Incarnation process : members.running.values()) {
                 assertThat(process.metric("failedFrames")).isZero();
                 report.count("repairs", process.metric("catalogRepairs"));
                 network.kill(process.self().node());
@@ -129,7 +129,7 @@ class MembershipSimulationTest {
             }
         }
 
-        private void work(Process process) {
+        private void work(Incarnation process) {
             String key = "k" + random.nextInt(6);
             if (random.nextInt(3) == 0) {
                 process.remove(key);
@@ -152,7 +152,7 @@ class MembershipSimulationTest {
         }
 
         /* A failed assertion is an Error, so it passes the cluster's guards and ends the run. */
-        private void observe(Process process) {
+        private void observe(Incarnation process) {
             process.cluster.onLost(
                     from ->
                             received.computeIfPresent(

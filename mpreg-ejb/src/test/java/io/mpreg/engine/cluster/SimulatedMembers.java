@@ -23,10 +23,10 @@ final class SimulatedMembers {
     static final String KIND = "thing";
 
     final SimulatedNetwork network;
-    final Map<String, Process> running = new TreeMap<>();
+    final Map<String, Incarnation> running = new TreeMap<>();
 
     /** One incarnation. */
-    static final class Process {
+    static final class Incarnation {
         final MemoryBudget memory = new MemoryBudget(64 << 20, Runnable::run);
         final Cluster cluster;
         final Map<String, String> own = new HashMap<>();
@@ -36,7 +36,7 @@ final class SimulatedMembers {
 
         final List<Member> losses = new ArrayList<>();
 
-        Process(SimulatedGroup group) {
+        Incarnation(SimulatedGroup group) {
             cluster =
                     new Cluster(ClusterSettings.defaults(), "1.0", group, group.platform(), memory);
             cluster.catalog().watch(KIND, this::changed);
@@ -84,14 +84,14 @@ final class SimulatedMembers {
         advance(100);
     }
 
-    Process start(SimulatedGroup group) {
-        Process process = new Process(group);
+    Incarnation start(SimulatedGroup group) {
+        Incarnation process = new Incarnation(group);
         running.put(group.self().node(), process);
         process.cluster.start();
         return process;
     }
 
-    Process get(int index) {
+    Incarnation get(int index) {
         return running.get("n" + index);
     }
 
@@ -101,13 +101,14 @@ final class SimulatedMembers {
 
     /** Returns whether each running member sees exactly the running members and their entries. */
     boolean agree() {
-        Set<Member> all = running.values().stream().map(Process::self).collect(Collectors.toSet());
-        for (Process process : running.values()) {
+        Set<Member> all =
+                running.values().stream().map(Incarnation::self).collect(Collectors.toSet());
+        for (Incarnation process : running.values()) {
             if (!all.equals(new HashSet<>(process.cluster.members()))
                     || !all.containsAll(process.watched.keySet())) {
                 return false;
             }
-            for (Process owner : running.values()) {
+            for (Incarnation owner : running.values()) {
                 if (!owner.equals(process)
                         && !owner.own.equals(
                                 process.watched.getOrDefault(owner.self(), Map.of()))) {

@@ -80,9 +80,9 @@ final class Propagation {
         advance();
     }
 
-    private void timedOut(CompletableFuture<Void> done) {
+    private void timedOut(long version) {
         synchronized (this) {
-            if (round != null && round.done.equals(done)) {
+            if (round != null && round.version == version) {
                 silent.addAll(awaited);
                 awaited.clear();
             }
@@ -125,7 +125,7 @@ final class Propagation {
         if (awaited.isEmpty()) {
             return done;
         }
-        round = new Round(version, done, timers.schedule(timeout, () -> timedOut(done)));
+        round = new Round(version, done, timers.schedule(timeout, () -> timedOut(version)));
         return null;
     }
 }
