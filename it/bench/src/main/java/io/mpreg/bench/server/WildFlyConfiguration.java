@@ -112,7 +112,6 @@ final class WildFlyConfiguration {
                                         + UNUSED
                                         + ":[^>]*?(/>|>.*?</subsystem>)",
                                 "")
-                        .replaceAll("(?s)<management-interfaces>.*</management-interfaces>", "")
                         .replaceAll("<https-listener [^>]*/>", "");
     }
 

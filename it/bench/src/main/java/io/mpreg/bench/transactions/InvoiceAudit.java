@@ -32,13 +32,23 @@ final class InvoiceAudit implements AutoCloseable {
         }
     }
 
+    boolean hasOutbox() throws SQLException {
+        return rows("information_schema.tables WHERE UPPER(table_name) = 'MPREG_OUTBOX'") > 0;
+    }
+
+    long outboxRows() throws SQLException {
+        return hasOutbox() ? rows("MPREG_OUTBOX") : 0;
+    }
+
     long ordersWithoutInvoice() throws SQLException {
         return rows("orders o WHERE NOT EXISTS (SELECT 1 FROM invoices i WHERE i.order_id = o.id)");
     }
 
-    /** Waits until the queue is idle, and counts each kind of fault. */
+    /** Waits until outbox and queue are idle, and counts each kind of fault. */
     Map<String, Long> faults(Customers customers, QueueClient queues) throws Exception {
-        boolean idle = Polling.reaches(() -> ordersWithoutInvoice() == 0 && isEmpty(queues));
+        boolean idle =
+                Polling.reaches(
+                        () -> outboxRows() == 0 && ordersWithoutInvoice() == 0 && isEmpty(queues));
         Map<String, Long> faults = new LinkedHashMap<>();
         faults.put("orders_without_invoice", ordersWithoutInvoice());
         faults.put(

@@ -54,7 +54,7 @@ public final class OutboxKillWorkload implements Workload {
                 bed.start(jvmOptions);
                 killUnderLoad(bed, customers, audit, random.nextInt(LOAD_MS));
                 long waiting = audit.ordersWithoutInvoice();
-                long outbox = audit.rows("MPREG_OUTBOX");
+                long outbox = audit.outboxRows();
                 killsWithWorkLeft += waiting + outbox > 0 ? 1 : 0;
                 lines.progress(
                         "kill %d of %d: %d orders, %d not yet invoiced, %d rows in the outbox"
@@ -63,7 +63,6 @@ public final class OutboxKillWorkload implements Workload {
 
             // No more orders: the relay has to find the remaining rows by itself.
             bed.start(jvmOptions);
-            Polling.until("an empty outbox", () -> audit.rows("MPREG_OUTBOX") == 0);
             try (RemoteMpregClient client = bed.connect()) {
                 Map<String, Long> faults = audit.faults(customers, client.queues());
                 Map<String, Object> settings = bed.settings();

@@ -75,12 +75,8 @@ public final class RollbackWorkload implements Workload {
             Polling.until(
                     "the committed publications",
                     () -> published.containsAll(customers.confirmed()));
-            if (outbox) {
-                Polling.until("an empty outbox", () -> audit.rows("MPREG_OUTBOX") == 0);
-            } else if (audit.rows(
-                            "information_schema.tables WHERE UPPER(table_name) = 'MPREG_OUTBOX'")
-                    > 0) {
-                throw new IllegalStateException("the outbox was not switched off");
+            if (audit.hasOutbox() != outbox) {
+                throw new IllegalStateException("the desk did not run with outbox=" + outbox);
             }
 
             long committed = customers.confirmed().size();

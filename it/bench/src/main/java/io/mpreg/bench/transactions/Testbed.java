@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An application server with MPREG and a database, as the settings {@code on}, {@code database} and
- * {@code port} choose them.
+ * {@code port} choose them. Settings that begin with {@code mpreg.} go to the server.
  */
 final class Testbed implements Closeable {
 
@@ -50,6 +50,9 @@ final class Testbed implements Closeable {
         int port = Servers.freePort(options.number("port", PORT));
         servers = new Servers(root);
         Path folder = servers.folder("transactions-" + product.label());
+        Map<String, String> keys = new TreeMap<>(options.settings());
+        keys.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        keys.putAll(configuration);
         spec =
                 new NodeSpec(
                         product,
@@ -58,7 +61,7 @@ final class Testbed implements Closeable {
                         port,
                         folder,
                         folder.resolve("data"),
-                        configuration,
+                        keys,
                         applications);
         databaseName = options.settings().getOrDefault("database", "h2");
         databaseServer =

@@ -18,12 +18,12 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** The archives that Maven built, and the test applications deployed with them. */
-final class Artefacts {
+public final class Artefacts {
 
     private static final String BEANS =
             "<beans xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"4.0\""
                     + " bean-discovery-mode=\"annotated\"/>";
-    private static final String WITH_MODULE =
+    public static final String WITH_MODULE =
             "<jboss-deployment-structure><deployment><dependencies>"
                     + "<module name=\"mpreg.api\" meta-inf=\"import\"/>"
                     + "</dependencies></deployment></jboss-deployment-structure>";
@@ -102,7 +102,7 @@ final class Artefacts {
     }
 
     /** Returns the EAR with additional configuration. */
-    static EnterpriseArchive configured(String properties) {
+    public static EnterpriseArchive configured(String properties) {
         return configured(ear(), properties);
     }
 
@@ -139,7 +139,7 @@ final class Artefacts {
         return ear.getAsType(type, path);
     }
 
-    private static File built(String property) {
+    public static File built(String property) {
         File file = new File(System.getProperty(property, ""));
         if (!file.isFile()) {
             throw new IllegalStateException(

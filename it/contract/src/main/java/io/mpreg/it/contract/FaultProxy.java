@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP proxy that injects faults between a client and the server under test. */
-final class FaultProxy implements AutoCloseable {
+public final class FaultProxy implements AutoCloseable {
 
     private static final int BUFFER = 8192;
 
@@ -29,14 +29,14 @@ final class FaultProxy implements AutoCloseable {
         this.listener = listener;
     }
 
-    static FaultProxy open() throws IOException {
+    public static FaultProxy open() throws IOException {
         FaultProxy proxy =
                 new FaultProxy(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         start("fault-proxy", proxy::accept);
         return proxy;
     }
 
-    String webSocket() {
+    public String webSocket() {
         return "ws://127.0.0.1:" + listener.getLocalPort() + "/mpreg/ws";
     }
 
@@ -57,12 +57,12 @@ final class FaultProxy implements AutoCloseable {
     }
 
     /** Starts or stops closing new connections at once. */
-    void refusing(boolean now) {
+    public void refusing(boolean now) {
         refusing = now;
     }
 
     /** Cuts every connection now. */
-    void cut() {
+    public void cut() {
         tunnels.forEach(Tunnel::cut);
     }
 
@@ -160,7 +160,7 @@ final class FaultProxy implements AutoCloseable {
             cut();
         }
 
-        void cut() {
+        public void cut() {
             tunnels.remove(this);
             quietly(client);
             quietly(server);

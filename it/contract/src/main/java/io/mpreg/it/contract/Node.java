@@ -12,18 +12,18 @@ import java.time.Duration;
 import java.util.Map;
 
 /** The addresses of the server under test, and HTTP requests to it. */
-final class Node {
+public final class Node {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private Node() {}
 
-    static String http() {
+    public static String http() {
         return "http://127.0.0.1:" + Integer.getInteger("mpreg.test.port");
     }
 
-    static String webSocket() {
+    public static String webSocket() {
         return "ws://127.0.0.1:" + Integer.getInteger("mpreg.test.port") + "/mpreg/ws";
     }
 
@@ -36,7 +36,7 @@ final class Node {
     }
 
     /** Returns the body of a response, which must have status 200. */
-    static String get(String path) throws IOException, InterruptedException {
+    public static String get(String path) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(http() + path)).timeout(LIMIT).build();
         HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
