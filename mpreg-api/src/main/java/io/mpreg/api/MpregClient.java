@@ -8,6 +8,7 @@ import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.TransactionClient;
 
 /**
  * The entry point to the RPC, topics, queues and cache of a node.
@@ -89,6 +90,16 @@ public interface MpregClient {
     /** Returns the client that reads and changes the node's routing policies. */
     default RoutingClient routing() {
         throw new UnsupportedOperationException("this client has no access to routing policies");
+    }
+
+    /**
+     * Returns the client that prepares transactions, and lists and decides undecided ones.
+     *
+     * @since 0.2
+     */
+    default TransactionClient transactions() {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no transactions; upgrade the node");
     }
 
     /** Returns the node that this client talks to. */

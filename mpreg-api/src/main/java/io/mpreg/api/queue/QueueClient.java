@@ -1,5 +1,7 @@
 package io.mpreg.api.queue;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import java.lang.reflect.Type;
@@ -43,6 +45,24 @@ public interface QueueClient {
      *     {@linkplain QueueSpec#differences differences} from {@code spec}
      */
     boolean create(QueueSpec spec);
+
+    /**
+     * Changes the settings of an existing queue, and returns when the change is on stable storage.
+     * Settings that {@code spec} leaves empty stay as they are. No message is lost: a queue above
+     * its new depth refuses sends until it has drained.
+     *
+     * @return the new settings
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} for another {@code
+     *     type}, {@code durability} or {@code singleActive}, which cannot change
+     * @since 0.2
+     */
+    default QueueSettings configure(QueueSpec spec) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node cannot configure queue '"
+                        + spec.name()
+                        + "'; upgrade the node");
+    }
 
     /**
      * Removes a queue with everything in it.

@@ -1,0 +1,233 @@
+package io.mpreg.api.transaction;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.RoutedReceipt;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.wire.transaction.DeferredForm;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that takes effect with a commit. {@link DeferredOperations} creates it, with its ids
+ * assigned and its values encoded. Delays and lifetimes count from the moment at which it takes
+ * effect.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @since 0.2
+ */
+public sealed interface DeferredOperation {
+    /** The kinds of operations. */
+    enum Kind {
+        PUBLISH,
+        SEND,
+        SEND_VIA,
+        INVALIDATE,
+        CALL
+    }
+
+    /** The entries that an invalidation drops, after the methods of {@code CacheClient}. */
+    enum Scope {
+        KEY,
+        PATTERN,
+        TAG,
+        DEPENDENCY,
+        REMOVE,
+        CLEAR
+    }
+
+    /**
+     * Returns the unique id by which a node recognises a repetition. It is also the id of the
+     * message or request, unless the sender chose one.
+     */
+    Ulid id();
+
+    /** Returns the kind of this operation. */
+    Kind kind();
+
+    /** Returns the topic, queue or region, or the request id of a call. */
+    String target();
+
+    /** Returns the stored form, which all later versions can read. */
+    default byte[] toBytes() {
+        return DeferredForm.encode(this);
+    }
+
+    /**
+     * Reads the stored form.
+     *
+     * @throws io.mpreg.api.MpregRequestException if the bytes are damaged or from a later version
+     */
+    static DeferredOperation fromBytes(byte[] bytes) {
+        return DeferredForm.decode(bytes);
+    }
+
+    private static void requireEncoded(@Nullable Object payload) {
+        if (!(payload instanceof Payload)) {
+            throw MpregRequestException.field(
+                    "payload", "it is not encoded; create the operation with DeferredOperations");
+        }
+    }
+
+    private static QueueMessage identified(Ulid id, QueueMessage message) {
+        requireEncoded(message.payload());
+        return message.messageId().isPresent() ? message : message.messageId(id);
+    }
+
+    private static String correlation(QueueMessage message) {
+        return message.headers()
+                .correlationId()
+                .orElseGet(message.messageId().orElseThrow()::toString);
+    }
+
+    /** A publication. */
+    record Publish(Ulid id, Publication publication) implements DeferredOperation {
+        public Publish {
+            Objects.requireNonNull(id, "id");
+            requireEncoded(publication.payload());
+            publication = publication.messageId(publication.messageId().orElse(id));
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.PUBLISH;
+        }
+
+        @Override
+        public String target() {
+            return publication.topic();
+        }
+
+        /** Returns a receipt that awaits the commit, and so names no receivers. */
+        public PublishReceipt receipt() {
+            return new PublishReceipt(
+                    publication.messageId().orElseThrow(),
+                    publication.headers().correlationId(),
+                    0,
+                    List.of(),
+                    List.of(),
+                    false,
+                    true);
+        }
+    }
+
+    /** A send to a queue. */
+    record Send(Ulid id, String queue, QueueMessage message) implements DeferredOperation {
+        public Send {
+            Objects.requireNonNull(id, "id");
+            Objects.requireNonNull(queue, "queue");
+            message = identified(id, message);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SEND;
+        }
+
+        @Override
+        public String target() {
+            return queue;
+        }
+
+        /** Returns a receipt that awaits the commit. */
+        public SendReceipt receipt() {
+            return new SendReceipt(
+                    message.messageId().orElseThrow(),
+                    correlation(message),
+                    false,
+                    Durability.MEMORY,
+                    true);
+        }
+    }
+
+    /** A send to the queues that are bound to a topic. */
+    record SendVia(Ulid id, String topic, QueueMessage message, SendStrategy strategy)
+            implements DeferredOperation {
+        public SendVia {
+            Objects.requireNonNull(id, "id");
+            Objects.requireNonNull(strategy, "strategy");
+            message = identified(id, message).topic(topic);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SEND_VIA;
+        }
+
+        @Override
+        public String target() {
+            return topic;
+        }
+
+        /** Returns a receipt that awaits the commit, and so names no queues. */
+        public RoutedReceipt receipt() {
+            return new RoutedReceipt(
+                    message.messageId().orElseThrow(),
+                    correlation(message),
+                    List.of(),
+                    List.of(),
+                    strategy,
+                    true);
+        }
+    }
+
+    /**
+     * An invalidation of cache entries.
+     *
+     * @param selector the key, pattern or tag; empty for {@link Scope#CLEAR}
+     */
+    record Invalidate(
+            Ulid id, String region, Scope scope, String selector, Optional<String> correlationId)
+            implements DeferredOperation {
+        public Invalidate {
+            Objects.requireNonNull(id, "id");
+            Objects.requireNonNull(region, "region");
+            Objects.requireNonNull(scope, "scope");
+            Objects.requireNonNull(selector, "selector");
+            Objects.requireNonNull(correlationId, "correlationId");
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.INVALIDATE;
+        }
+
+        @Override
+        public String target() {
+            return region;
+        }
+    }
+
+    /**
+     * A durable call.
+     *
+     * @param requestId the id under which its result can be fetched
+     * @param request the fields of {@code rpc.submit} as a JSON object
+     */
+    record Call(Ulid id, String requestId, Payload request) implements DeferredOperation {
+        public Call {
+            Objects.requireNonNull(id, "id");
+            Objects.requireNonNull(requestId, "requestId");
+            Objects.requireNonNull(request, "request");
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.CALL;
+        }
+
+        @Override
+        public String target() {
+            return requestId;
+        }
+    }
+}

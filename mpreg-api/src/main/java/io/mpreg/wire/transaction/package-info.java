@@ -1,0 +1,8 @@
+/**
+ * The encodings of deferred operations. Clients, outboxes and nodes share them. Start at {@link
+ * io.mpreg.wire.transaction.DeferredForm}.
+ */
+@NullMarked
+package io.mpreg.wire.transaction;
+
+import org.jspecify.annotations.NullMarked;
