@@ -75,4 +75,14 @@ public interface Delivery<T> {
     default Set<String> roles() {
         return headers().roles();
     }
+
+    /**
+     * Keeps this delivery from timing out for the given time, counted from now. Unlike {@link
+     * #extend}, it never shortens the time that is left.
+     *
+     * @since 0.2
+     */
+    default CompletionStage<Boolean> keepAlive(Duration time) {
+        return extend(time);
+    }
 }

@@ -139,6 +139,15 @@ final class RemoteDelivery<T> implements Delivery<T> {
 
     @Override
     public CompletionStage<Boolean> extend(Duration time) {
+        return extend(time, false);
+    }
+
+    @Override
+    public CompletionStage<Boolean> keepAlive(Duration time) {
+        return extend(time, true);
+    }
+
+    private CompletionStage<Boolean> extend(Duration time, boolean atLeast) {
         if (isStale() || settled.get()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -147,6 +156,7 @@ final class RemoteDelivery<T> implements Delivery<T> {
                         Request.op("queue.extend")
                                 .with("delivery", id())
                                 .with("ms", Millis.of(time))
+                                .flag("atLeast", atLeast)
                                 .onLink(epoch),
                         identity())
                 .thenApply(reply -> true);

@@ -189,6 +189,19 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /**
+     * Appends a record that is written with the caller's next append or release, and so does not
+     * wake the writer.
+     */
+    public long appendAhead(int type, byte[] header, byte[] body) {
+        return log.addWithoutWake(
+                new NewRecord.Data(type, header, body),
+                ReserveUse.RECORD,
+                SyncLevel.OS,
+                AppendListener.IGNORED,
+                true);
+    }
+
     /** Appends like {@link #append}, but refuses instead of waiting. */
     public long tryAppend(
             int type, byte[] header, byte[] body, SyncLevel level, AppendListener listener) {

@@ -365,6 +365,8 @@ public final class AppendLog {
                 counters.waits++;
                 waited = true;
             }
+            // The room may be taken by records that were added without a wake-up.
+            writerWake.run();
             left = await(left);
         }
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class BoundedCounter {
 
-    private final long limit;
+    private volatile long limit;
     private final AtomicLong taken = new AtomicLong();
 
     public BoundedCounter(long limit) {
@@ -48,5 +48,10 @@ public final class BoundedCounter {
 
     public long limit() {
         return limit;
+    }
+
+    /** Changes the limit. Amounts that are already taken stay taken. */
+    public void limit(long changed) {
+        limit = changed;
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
@@ -48,7 +49,7 @@ public final class LiveQueue {
     private final QueueContext shared;
     private final int number;
     private final String name;
-    private final QueueSettings settings;
+    private volatile QueueSettings settings;
     private final QueueTopics topics;
 
     private final QueueState state;
@@ -324,6 +325,26 @@ public final class LiveQueue {
     void refused(LocalConsumer consumer) {
         run(s -> s.groups().refused(consumer));
         shared.platform.timers().schedule(RETRY, () -> run(s -> s.groups().retry(consumer)));
+    }
+
+    /**
+     * Changes the settings that a specification names, and returns all settings once they are
+     * stored.
+     */
+    public QueueSettings configure(QueueSpec spec) {
+        saving.lock();
+        try {
+            checkOpen();
+            QueueSettings changed = QueueArguments.changed(spec, settings);
+            if (!changed.equals(settings)) {
+                settings = changed;
+                run(s -> s.configure(changed, shared.settings.maxBackoff()));
+                save();
+            }
+            return changed;
+        } finally {
+            saving.unlock();
+        }
     }
 
     public void pause(boolean paused) {

@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.state.DeliveryState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -204,5 +205,12 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
     @Override
     public CompletionStage<Boolean> extend(Duration time) {
         return consumer().forApplication(consumer().live.settlements().extend(this, time));
+    }
+
+    @Override
+    public CompletionStage<Boolean> keepAlive(Duration time) {
+        QueueArguments.notNegative("ms", time);
+        return CompletableFuture.completedFuture(
+                consumer().live.call(s -> s.keepAlive(this, time)));
     }
 }

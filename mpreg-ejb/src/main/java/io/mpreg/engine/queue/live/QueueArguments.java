@@ -1,12 +1,17 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Validates the names, settings and durations that clients pass. */
 public final class QueueArguments {
@@ -22,6 +27,28 @@ public final class QueueArguments {
 
     /** Validates a specification and fills its gaps with the defaults. */
     public static QueueSettings settings(QueueSpec spec, QueueSettings defaults) {
+        return settings(spec, defaults, spec.type(), spec.singleActive());
+    }
+
+    /** Validates a change of a queue's settings and returns the result. */
+    static QueueSettings changed(QueueSpec spec, QueueSettings current) {
+        Map<String, QueueSpec.Difference> fixed = spec.differences(current);
+        fixed.keySet().retainAll(Set.of("type", "durability", "singleActive"));
+        if (!fixed.isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + spec.name()
+                            + "' has settings that cannot change: "
+                            + fixed
+                            + "; leave them out, or delete the queue and create it again",
+                    Map.of("queue", spec.name(), "field", fixed.keySet().iterator().next()));
+        }
+        return settings(spec, current, current.type(), current.singleActive());
+    }
+
+    private static QueueSettings settings(
+            QueueSpec spec, QueueSettings defaults, QueueType type, boolean singleActive) {
         int maxDepth = spec.maxDepth().orElse(defaults.maxDepth());
         int maxRetries = spec.maxRetries().orElse(defaults.maxRetries());
         if (maxDepth < 1) {
@@ -36,7 +63,7 @@ public final class QueueArguments {
                         ? lifetime(spec.timeToLive().get())
                         : defaults.timeToLive();
         return new QueueSettings(
-                spec.type(),
+                type,
                 maxDepth,
                 maxRetries,
                 positive("ackTimeoutMs", spec.ackTimeout().orElse(defaults.ackTimeout())),
@@ -46,7 +73,7 @@ public final class QueueArguments {
                 notNegative("dedupeWindowMs", spec.dedupeWindow().orElse(defaults.dedupeWindow())),
                 spec.keepsDead().orElse(defaults.deadLetter()),
                 spec.durability().orElse(defaults.durability()),
-                spec.singleActive(),
+                singleActive,
                 notNegative("delayMs", spec.delay().orElse(defaults.delay())));
     }
 

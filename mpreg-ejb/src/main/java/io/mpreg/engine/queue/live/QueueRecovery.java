@@ -8,9 +8,11 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.time.Deadlines;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ public final class QueueRecovery implements QueueStore.Recovery {
     private final QueueContext shared;
     private final Map<String, LiveQueue> byName = new HashMap<>();
     private final Map<Integer, LiveQueue> byNumber = new HashMap<>();
+    private final List<StoredNote> notes = new ArrayList<>();
     private int highest;
 
     public QueueRecovery(QueueContext shared) {
@@ -29,6 +32,15 @@ public final class QueueRecovery implements QueueStore.Recovery {
 
     public Map<String, LiveQueue> queues() {
         return byName;
+    }
+
+    public List<StoredNote> notes() {
+        return notes;
+    }
+
+    @Override
+    public void note(StoredNote note) {
+        notes.add(note);
     }
 
     public int highestNumber() {

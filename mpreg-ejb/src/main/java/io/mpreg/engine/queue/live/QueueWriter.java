@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
@@ -34,14 +33,14 @@ public final class QueueWriter {
 
     private final LiveQueue queue;
     private final QueueContext shared;
-    private final QueueSettings settings;
+    private final Durability durability;
     private final QueueCapacity capacity;
     private final FullQueueRefusals refusals;
 
     QueueWriter(LiveQueue queue, QueueCapacity capacity, FullQueueRefusals refusals) {
         this.queue = queue;
         this.shared = queue.shared();
-        this.settings = queue.settings();
+        this.durability = queue.settings().durability();
         this.capacity = capacity;
         this.refusals = refusals;
     }
@@ -54,7 +53,7 @@ public final class QueueWriter {
         // Duplicates and FIRE_AND_FORGET messages need no capacity.
         boolean full =
                 capacity.messages().isFull()
-                        && settings.dedupe() == Dedupe.OFF
+                        && queue.settings().dedupe() == Dedupe.OFF
                         && guarantee != Guarantee.EXACTLY_ONCE
                         && guarantee != Guarantee.FIRE_AND_FORGET;
         return full ? refusals.ofMessages() : null;
@@ -108,9 +107,9 @@ public final class QueueWriter {
         }
         try {
             if (drive) {
-                shared.store.putAndDrive(pending.message, settings.durability(), pending);
+                shared.store.putAndDrive(pending.message, durability, pending);
             } else {
-                shared.store.put(pending.message, settings.durability(), pending);
+                shared.store.put(pending.message, durability, pending);
             }
         } catch (MpregException e) {
             abandon(pending);
@@ -123,6 +122,11 @@ public final class QueueWriter {
     /** Undoes a send that the store has refused or failed. */
     void abandon(PendingSend pending) {
         capacity.release(pending.size);
+        withdraw(pending);
+    }
+
+    /** Undoes the claims of a send, and leaves its capacity taken. */
+    void withdraw(PendingSend pending) {
         unclaim(pending);
         PendingAddressees addressees = pending.addressees;
         if (addressees != null) {
@@ -139,7 +143,7 @@ public final class QueueWriter {
         StoredMessage message = new StoredMessage(head, content);
         shared.store.put(
                 message,
-                settings.durability(),
+                durability,
                 new QueueStore.Progress() {
                     @Override
                     public void reached(long ref, Durability level) {
@@ -187,7 +191,7 @@ public final class QueueWriter {
     }
 
     /* Returns the earlier send with one of the keys, or registers this send and returns null. */
-    private @Nullable FirstSend claim(
+    @Nullable FirstSend claim(
             StoredMessage message, List<DedupeKey> keys, FirstSend mine, boolean redriven) {
         List<DedupeKey> lasting = lasting(message);
         return queue.call(
@@ -213,7 +217,7 @@ public final class QueueWriter {
         }
     }
 
-    private List<DedupeKey> keys(StoredMessage message) {
+    List<DedupeKey> keys(StoredMessage message) {
         StoredHead head = message.head();
         return queue.deduplication().keys(head.terms(), head.id(), message.content());
     }
@@ -227,7 +231,18 @@ public final class QueueWriter {
         return new SendReceipt(first.id(), QueueEvents.correlation(message), true, reached);
     }
 
-    private void reserveCapacity(int size) {
+    /** Takes the capacity of a message even beyond the limits. */
+    public void forceCapacity(int size) {
+        capacity.force(size);
+    }
+
+    /** Releases capacity that was taken for a message that is not sent. */
+    public void releaseCapacity(int size) {
+        capacity.release(size);
+    }
+
+    /** Takes the capacity of a message, or throws if the queue or the node's memory is full. */
+    public void reserveCapacity(int size) {
         if (!capacity.messages().take(1)) {
             throw refusals.ofMessages().refusal();
         }

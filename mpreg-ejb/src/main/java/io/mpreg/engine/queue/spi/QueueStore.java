@@ -3,6 +3,8 @@ package io.mpreg.engine.queue.spi;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +107,51 @@ public interface QueueStore extends AutoCloseable {
     void deadLetter(
             long ref, int group, DeadLetterCause cause, Durability level, Progress progress);
 
+    /**
+     * Stores messages and notes so that a restart finds all of them or none, and returns when they
+     * have the durability. A store that does not survive a restart may ignore the notes.
+     *
+     * @param batch a random number other than 0
+     * @return the references of the messages, then those of the notes
+     */
+    default long[] putAll(
+            long batch, List<StoredMessage> messages, List<byte[]> notes, Durability level) {
+        long[] refs = new long[messages.size() + notes.size()];
+        for (int i = 0; i < messages.size(); i++) {
+            CompletableFuture<Long> stored = new CompletableFuture<>();
+            putAndDrive(
+                    messages.get(i),
+                    level,
+                    new Progress() {
+                        @Override
+                        public void reached(long ref, Durability reached) {
+                            stored.complete(ref);
+                        }
+
+                        @Override
+                        public void failed(MpregException reason) {
+                            stored.completeExceptionally(reason);
+                        }
+                    });
+            try {
+                refs[i] = stored.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof MpregException known ? known : e;
+            }
+        }
+        return refs;
+    }
+
+    /**
+     * Puts a short note on stable storage, even if the store is full, and returns its reference.
+     */
+    default long putUrgentNote(byte[] note) {
+        return 0;
+    }
+
+    /** Removes notes in the given order, and returns when that has the durability. */
+    default void removeNotes(List<Long> refs, Durability level) {}
+
     /** Performs pending writes on the caller's thread if that is faster than waiting. */
     void drive();
 
@@ -143,6 +190,9 @@ public interface QueueStore extends AutoCloseable {
 
         /** Receives a queue, before its messages. */
         void queue(StoredQueue queue);
+
+        /** Receives a note, in the order of writing. */
+        default void note(StoredNote note) {}
 
         /** Receives a deduplication mark, before the messages. */
         void mark(StoredMark mark);

@@ -152,7 +152,7 @@ final class CopyLifecycle {
     final Deduplication deduplication;
 
     private final int queue;
-    private final boolean keepsDead;
+    private boolean keepsDead;
     private final QueueStep step;
     private final ConsumerGroups groups;
     private final QueueCounters counters;
@@ -177,6 +177,11 @@ final class CopyLifecycle {
         this.groups = groups;
         this.counters = counters;
         this.capacity = capacity;
+    }
+
+    void configure(QueueSettings settings) {
+        keepsDead = settings.deadLetter();
+        deduplication.configure(settings);
     }
 
     private static Transition on(State from, Event event, State to, Action... actions) {

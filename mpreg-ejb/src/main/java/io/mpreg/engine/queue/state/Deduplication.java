@@ -31,8 +31,8 @@ public final class Deduplication {
 
     static final int MAX_KEYS = 100_000;
 
-    private final Dedupe dedupe;
-    private final long window;
+    private volatile Dedupe dedupe;
+    private long window;
     private final Map<DedupeKey, Mark> recent = new LinkedHashMap<>(0);
     private final Map<DedupeKey, FirstSend> pinned = new HashMap<>(0);
 
@@ -42,6 +42,11 @@ public final class Deduplication {
     Deduplication(QueueSettings settings) {
         this.dedupe = settings.dedupe();
         this.window = Deadlines.millis(settings.dedupeWindow());
+    }
+
+    void configure(QueueSettings settings) {
+        dedupe = settings.dedupe();
+        window = Deadlines.millis(settings.dedupeWindow());
     }
 
     /** Returns the keys of a message. A match on any of them makes it a duplicate. */
@@ -123,7 +128,7 @@ public final class Deduplication {
 
     /** Unpins the keys of an acknowledged message and starts their window. */
     void release(DeliveryTerms terms, Ulid id, long now) {
-        for (DedupeKey key : lasting(terms, id)) {
+        for (DedupeKey key : pinnable(terms, id)) {
             if (unpin(key, id)) {
                 add(key, FirstSend.known(id), Deadlines.after(now, window), now);
             }
@@ -132,7 +137,16 @@ public final class Deduplication {
 
     /** Unpins the keys of a message that has ended without an acknowledgement. */
     void remove(DeliveryTerms terms, Ulid id) {
-        lasting(terms, id).forEach(key -> unpin(key, id));
+        pinnable(terms, id).forEach(key -> unpin(key, id));
+    }
+
+    /* Returns the keys that any mode pins, because the mode may have changed since the send. */
+    private static List<DedupeKey> pinnable(DeliveryTerms terms, Ulid id) {
+        return terms.guarantee() == Guarantee.EXACTLY_ONCE
+                ? List.of(
+                        new DedupeKey.MessageId(id),
+                        new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString)))
+                : List.of();
     }
 
     private boolean unpin(DedupeKey key, Ulid id) {

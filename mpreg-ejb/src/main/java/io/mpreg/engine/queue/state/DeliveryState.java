@@ -15,6 +15,9 @@ public abstract class DeliveryState {
 
     volatile boolean settled;
 
+    /** The monotonic time before which it does not time out. */
+    long aliveUntil = Long.MIN_VALUE;
+
     // The position in AckTimeouts.
     long deadline;
     boolean extended;

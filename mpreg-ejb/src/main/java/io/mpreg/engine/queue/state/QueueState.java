@@ -45,13 +45,13 @@ public final class QueueState {
     final AckTimeouts inFlight = new AckTimeouts();
 
     private final QueueStep step = new QueueStep();
-    private final QueueSettings settings;
+    private QueueSettings settings;
     private final Duration groupTime;
     private final long groupTimeout;
-    private final long ackTimeout;
+    private long ackTimeout;
     private final QueueCapacity capacity;
     private final QueueCounters counters;
-    private final RedeliveryPolicy redelivery;
+    private RedeliveryPolicy redelivery;
     private final FanOutRules fanOut;
 
     private boolean deleted;
@@ -431,6 +431,18 @@ public final class QueueState {
         return true;
     }
 
+    /**
+     * Keeps a delivery from timing out for a time, counted from now. Its timeout never gets
+     * shorter.
+     */
+    public boolean keepAlive(DeliveryState delivery, Duration time) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        delivery.aliveUntil = Deadlines.after(step.now(), time);
+        return true;
+    }
+
     private boolean settle(DeliveryState delivery) {
         if (!delivery.hasCopy() || delivery.settled) {
             return false;
@@ -494,8 +506,15 @@ public final class QueueState {
         long end = Deadlines.after(start, ackTimeout);
         if (!delivery.extended && end > step.now()) {
             inFlight.extend(delivery, end);
+        } else if (delivery.aliveUntil > step.now()) {
+            inFlight.extend(delivery, delivery.aliveUntil);
         } else {
-            fail(delivery, "not acknowledged within " + settings.ackTimeout(), DEFAULT_PAUSE, null);
+            String more = delivery.aliveUntil == Long.MIN_VALUE ? "" : " and its extension";
+            fail(
+                    delivery,
+                    "not acknowledged within " + settings.ackTimeout() + more,
+                    DEFAULT_PAUSE,
+                    null);
         }
     }
 
@@ -531,6 +550,20 @@ public final class QueueState {
     }
 
     // Administration
+
+    /** Changes the settings. A delivery in flight keeps at least the time that it was given. */
+    public void configure(QueueSettings changed, Duration maxBackoff) {
+        long timeout = Deadlines.millis(changed.ackTimeout());
+        if (timeout < ackTimeout) {
+            // Later deliveries will be due before these, so these must be sorted.
+            inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline));
+        }
+        settings = changed;
+        ackTimeout = timeout;
+        redelivery = new RedeliveryPolicy(changed, maxBackoff);
+        capacity.messages().limit(changed.maxDepth());
+        copies.configure(changed);
+    }
 
     /** Discards all waiting copies and returns the number of their messages. */
     public long purge() {

@@ -17,11 +17,11 @@ final class AwaitedWrite implements AppendListener, Progress {
 
     private static final long TIMEOUT_MS = 60_000;
 
-    private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+    private final CompletableFuture<Long> outcome = new CompletableFuture<>();
 
     @Override
     public void onDurable(long position) {
-        outcome.complete(true);
+        outcome.complete(position);
     }
 
     @Override
@@ -31,7 +31,7 @@ final class AwaitedWrite implements AppendListener, Progress {
 
     @Override
     public void reached(long ref, Durability level) {
-        outcome.complete(true);
+        outcome.complete(ref);
     }
 
     @Override
@@ -39,14 +39,13 @@ final class AwaitedWrite implements AppendListener, Progress {
         outcome.completeExceptionally(reason);
     }
 
-    /** Waits for the write. An interrupt does not end the wait. */
-    void await() {
+    /** Waits for the write and returns its position. An interrupt does not end the wait. */
+    long await() {
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    outcome.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-                    return;
+                    return outcome.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 } catch (TimeoutException e) {

@@ -32,8 +32,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores queues in their own journal. There are four record types: queue definitions, messages, the
- * states of an unfinished message's copies, and deduplication marks.
+ * Stores queues in their own journal. Its records are queue definitions, messages, the states of an
+ * unfinished message's copies, deduplication marks, and the intents and notes of {@link
+ * BatchWriter}.
  *
  * <p>Releasing a message's record finishes it. Messages of a {@link Durability#MEMORY} queue are
  * written too, to free the heap, but the send does not wait and a restart discards them.
@@ -46,6 +47,9 @@ public final class JournalStore implements QueueStore {
     static final int MESSAGE = 2;
     static final int STATE = 3;
     static final int MARKS = 4;
+    static final int INTENT = 5;
+    static final int NOTE = 6;
+    static final int URGENT_NOTE = 7;
     private static final byte[] NOTHING = new byte[0];
 
     private final Opener opener;
@@ -171,13 +175,29 @@ public final class JournalStore implements QueueStore {
         work().journal.appendAndDrive(MESSAGE, header(message), body, safe(level), callback);
     }
 
+    @Override
+    public long[] putAll(
+            long batch, List<StoredMessage> messages, List<byte[]> notes, Durability level) {
+        return work().batches.write(batch, messages, notes, safe(level));
+    }
+
+    @Override
+    public long putUrgentNote(byte[] note) {
+        return work().batches.writeUrgent(note);
+    }
+
+    @Override
+    public void removeNotes(List<Long> refs, Durability level) {
+        work().batches.remove(refs, level);
+    }
+
     private byte[] header(StoredMessage message) {
         long replaced =
                 message.replaced().map(copy -> work().states.sequence(copy.ref())).orElse(0L);
         return MessageRecord.header(message, replaced);
     }
 
-    private static SyncLevel safe(Durability level) {
+    static SyncLevel safe(Durability level) {
         return level == Durability.DISK ? SyncLevel.DISK : SyncLevel.OS;
     }
 
@@ -280,6 +300,7 @@ public final class JournalStore implements QueueStore {
         final Journal journal;
         final StateWriter states;
         final MarkWriter marks;
+        private final BatchWriter batches;
         private final MovedRecords moves;
         private final ReleaseWriter onDisk;
         private final ReleaseWriter written;
@@ -289,6 +310,7 @@ public final class JournalStore implements QueueStore {
             this.moves = moves;
             this.states = new StateWriter(this, moves, platform);
             this.marks = new MarkWriter(this, journal, platform);
+            this.batches = new BatchWriter(this, moves);
             this.onDisk = new ReleaseWriter(journal, marks, SyncLevel.DISK, platform);
             this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, platform);
         }

@@ -29,6 +29,11 @@ final class MessageRecord {
     private static final int REPLACES = 2;
     private static final int ADDRESSED = 4;
 
+    /**
+     * The header ends with a batch number. Earlier versions ignore both this flag and the number.
+     */
+    private static final int BATCHED = 8;
+
     /** The id in two parts, the time of sending, and the groups. */
     private static final int FIXED = 4 * Long.BYTES;
 
@@ -47,6 +52,11 @@ final class MessageRecord {
      * @param sequence the sequence of the message whose dead letter this one replaces; 0 if none
      */
     static byte[] header(StoredMessage message, long sequence) {
+        return header(message, sequence, 0);
+    }
+
+    /** Encodes the header of a member of a batch, unless {@code batch} is 0. */
+    static byte[] header(StoredMessage message, long sequence, long batch) {
         StoredHead head = message.head();
         MessageContent content = message.content();
         boolean addressed = !head.addressees().isEmpty();
@@ -64,7 +74,8 @@ final class MessageRecord {
         out.bits8(
                 (special ? SPECIAL : 0)
                         | (sequence == 0 ? 0 : REPLACES)
-                        | (addressed ? ADDRESSED : 0));
+                        | (addressed ? ADDRESSED : 0)
+                        | (batch == 0 ? 0 : BATCHED));
         if (special) {
             terms(out, terms);
         }
@@ -84,6 +95,9 @@ final class MessageRecord {
         Map<String, String> headers = content.headers().values();
         out.number(headers.size());
         headers.forEach((name, value) -> out.text(name).text(value));
+        if (batch != 0) {
+            out.bits64(batch);
+        }
         return out.toBytes();
     }
 
@@ -114,8 +128,8 @@ final class MessageRecord {
     }
 
     static ParsedHead head(ByteBuffer header) {
-        FieldReader in = new FieldReader(header);
-        return sized(in);
+        long last = header.getLong(header.limit() - Long.BYTES);
+        return sized(new FieldReader(header), last);
     }
 
     static MessageContent content(ByteBuffer header, ByteBuffer body) {
@@ -173,7 +187,7 @@ final class MessageRecord {
         }
     }
 
-    private static ParsedHead sized(FieldReader in) {
+    private static ParsedHead sized(FieldReader in, long last) {
         checkVersion(in);
         int queue = (int) in.number();
         Ulid id = new Ulid(in.bits64(), in.bits64());
@@ -187,7 +201,7 @@ final class MessageRecord {
         int group = replaces ? (int) in.number() : 0;
         List<Addressee> addressees = (flags & ADDRESSED) != 0 ? addressees(in) : List.of();
         StoredHead head = new StoredHead(queue, id, sentAt, terms, groups, addressees);
-        return new ParsedHead(head, size, sequence, group);
+        return new ParsedHead(head, size, sequence, group, (flags & BATCHED) == 0 ? 0 : last);
     }
 
     private static DeliveryTerms special(FieldReader in) {
@@ -207,6 +221,7 @@ final class MessageRecord {
      * @param size the approximate message size in bytes
      * @param replaced the sequence of the message whose dead letter this one replaces; 0 if none
      * @param group the consumer group of that dead letter
+     * @param batch the number of its batch; 0 if none
      */
-    record ParsedHead(StoredHead head, int size, long replaced, int group) {}
+    record ParsedHead(StoredHead head, int size, long replaced, int group, long batch) {}
 }

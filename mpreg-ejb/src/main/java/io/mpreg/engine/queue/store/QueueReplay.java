@@ -12,7 +12,9 @@ import io.mpreg.engine.queue.spi.QueueStore.Recovery;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +30,11 @@ final class QueueReplay implements ReplayListener {
     private final Map<Long, List<Integer>> replaced = new HashMap<>();
     private final List<Marked> marks = new ArrayList<>();
     private final List<Long> superseded = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
+
+    /** The batches that a crash has left unfinished, by number. */
+    private final Map<Long, Intent> intents = new HashMap<>();
+
     private long latest;
 
     @Override
@@ -66,6 +73,12 @@ final class QueueReplay implements ReplayListener {
             }
             case JournalStore.MARKS ->
                     marks.add(new Marked(entry.position(), MarkRecord.read(entry.header())));
+            case JournalStore.INTENT ->
+                    intents.put(
+                            BatchWriter.batch(entry.header()),
+                            new Intent(entry.sequence(), entry.position()));
+            case JournalStore.NOTE -> note(entry, BatchWriter.batch(entry.header()), entry.body());
+            case JournalStore.URGENT_NOTE -> note(entry, 0, entry.header());
             default ->
                     throw MpregException.of(
                             ErrorCode.STORAGE_CORRUPT,
@@ -104,10 +117,12 @@ final class QueueReplay implements ReplayListener {
                 .forEach(recovery::mark);
         marks.forEach(record -> work.marks.known(record.position, record.marks));
         messages.forEach(
-                (sequence, position, head, size) -> {
+                (sequence, position, head, size, batch) -> {
                     Known known = states.remove(sequence);
                     List<Integer> copies = replaced.getOrDefault(sequence, List.of());
-                    if (!isKept(head) || copies.contains(QueueStore.ALL)) {
+                    if (!isKept(head)
+                            || isUnfinished(batch, sequence)
+                            || copies.contains(QueueStore.ALL)) {
                         long state = known == null ? 0 : known.position;
                         work.release(position, state, Durability.OS, Progress.IGNORED);
                         return;
@@ -123,9 +138,29 @@ final class QueueReplay implements ReplayListener {
                     recovery.message(position, elapsed.seenNow(head), size, of);
                 });
         states.values().forEach(known -> supersede(known.position));
+        notes.sort(Comparator.comparingLong(Note::sequence));
+        for (Note note : notes) {
+            if (isUnfinished(note.batch, note.sequence)) {
+                supersede(note.stored.ref());
+            } else {
+                recovery.note(note.stored);
+            }
+        }
+        // An intent must outlive the members of its batch.
+        intents.values().forEach(intent -> supersede(intent.position));
         for (Long position : superseded) {
             work.release(position, 0, Durability.OS, Progress.IGNORED);
         }
+    }
+
+    private void note(JournalRecord entry, long batch, ByteBuffer content) {
+        ByteBuffer copy = ByteBuffer.allocate(content.remaining()).put(content.duplicate()).flip();
+        notes.add(new Note(entry.sequence(), batch, new StoredNote(entry.position(), copy)));
+    }
+
+    private boolean isUnfinished(long batch, long sequence) {
+        Intent intent = batch == 0 ? null : intents.get(batch);
+        return intent != null && intent.sequence < sequence;
     }
 
     private boolean isKept(StoredHead head) {
@@ -144,4 +179,8 @@ final class QueueReplay implements ReplayListener {
     private record Marked(long position, List<StoredMark> marks) {}
 
     private record Known(long sequence, long position, StoredCopies states) {}
+
+    private record Intent(long sequence, long position) {}
+
+    private record Note(long sequence, long batch, StoredNote stored) {}
 }

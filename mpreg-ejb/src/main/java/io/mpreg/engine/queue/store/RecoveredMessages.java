@@ -19,6 +19,7 @@ final class RecoveredMessages {
     private int[] sizes = new int[1024];
     private final Map<Integer, DeliveryTerms> special = new HashMap<>();
     private final Map<Integer, List<Addressee>> addressees = new HashMap<>(0);
+    private long[] batches = new long[0];
     private int count;
     private boolean sorted = true;
     private long lastSequence;
@@ -43,6 +44,12 @@ final class RecoveredMessages {
         }
         if (!head.addressees().isEmpty()) {
             addressees.put(count, head.addressees());
+        }
+        if (message.batch() != 0) {
+            if (batches.length <= count) {
+                batches = Arrays.copyOf(batches, sizes.length);
+            }
+            batches[count] = message.batch();
         }
         sorted &= sequence > lastSequence;
         lastSequence = sequence;
@@ -69,11 +76,16 @@ final class RecoveredMessages {
                                     special.getOrDefault(i, DeliveryTerms.PLAIN),
                                     cells[at + 6],
                                     addressees.getOrDefault(i, List.of()));
-                    sink.message(cells[at], cells[at + 1], head, sizes[i]);
+                    sink.message(
+                            cells[at],
+                            cells[at + 1],
+                            head,
+                            sizes[i],
+                            i < batches.length ? batches[i] : 0);
                 });
     }
 
     interface Sink {
-        void message(long sequence, long position, StoredHead head, int size);
+        void message(long sequence, long position, StoredHead head, int size, long batch);
     }
 }

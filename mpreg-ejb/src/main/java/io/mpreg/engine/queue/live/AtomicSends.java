@@ -1,0 +1,179 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.DedupeKey;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.Deduplication;
+import io.mpreg.engine.queue.state.QueueState;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends messages to several queues in one atomic write, together with a note. No consumer sees a
+ * message before all are stored.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class AtomicSends {
+    private static final Logger LOG = System.getLogger(AtomicSends.class.getName());
+    private final QueueContext shared;
+
+    /**
+     * Held while a batch claims deduplication keys, so that no two batches wait for each other's
+     * keys.
+     */
+    private final ReentrantLock claiming = new ReentrantLock();
+
+    public AtomicSends(QueueContext shared) {
+        this.shared = shared;
+    }
+
+    /**
+     * A message whose capacity is taken.
+     *
+     * @param deadReason if not null, the message becomes a dead letter for this reason
+     */
+    public record Member(LiveQueue queue, StoredMessage message, @Nullable String deadReason) {
+        boolean isUrgent() {
+            return deadReason == null
+                    && message.head().terms().guarantee() == Guarantee.FIRE_AND_FORGET;
+        }
+    }
+
+    /**
+     * A member with its claims; {@code send} is null for a duplicate and for a FIRE_AND_FORGET
+     * message.
+     */
+    private record Claimed(Member member, @Nullable PendingSend send) {}
+
+    /**
+     * Stores the messages and the note, makes the messages deliverable, and returns the note's
+     * reference. After a failure nothing is sent, and the capacity stays taken.
+     */
+    public long send(List<Member> members, byte[] note) {
+        List<Claimed> claimed = new ArrayList<>(members.size());
+        List<StoredMessage> messages = new ArrayList<>(members.size());
+        long[] refs;
+        try {
+            claimAll(members, claimed);
+            Durability level = Durability.OS;
+            for (Claimed one : claimed) {
+                if (one.send != null) {
+                    messages.add(one.send.message);
+                    level =
+                            one.member.queue.settings().durability() == Durability.DISK
+                                    ? Durability.DISK
+                                    : level;
+                }
+            }
+            refs =
+                    shared.store.putAll(
+                            shared.random.nextLong() | 1, messages, List.of(note), level);
+        } catch (MpregException e) {
+            for (Claimed one : claimed) {
+                if (one.send != null) {
+                    one.member.queue.writer().withdraw(one.send);
+                    one.send.outcome.completeExceptionally(e);
+                }
+            }
+            throw e;
+        }
+        shared.batches.during(() -> accept(claimed, refs));
+        return refs[messages.size()];
+    }
+
+    private void claimAll(List<Member> members, List<Claimed> into) {
+        Set<CompletableFuture<SendReceipt>> own = new HashSet<>();
+        try {
+            for (Member member : members) {
+                into.add(new Claimed(member, member.isUrgent() ? null : claim(member, own)));
+            }
+        } finally {
+            if (claiming.isHeldByCurrentThread()) {
+                claiming.unlock();
+            }
+        }
+    }
+
+    /** Returns the send of a member, or null if it is a duplicate. */
+    private @Nullable PendingSend claim(Member member, Set<CompletableFuture<SendReceipt>> own) {
+        LiveQueue queue = member.queue;
+        StoredMessage message = member.message;
+        queue.admit();
+        List<DedupeKey> keys = member.deadReason == null ? queue.writer().keys(message) : List.of();
+        PendingSend send = new PendingSend(queue, message, message.content().size(), keys, null);
+        if (!keys.isEmpty()) {
+            if (!claiming.isHeldByCurrentThread()) {
+                claiming.lock();
+            }
+            Deduplication.FirstSend first;
+            while ((first = queue.writer().claim(message, keys, send.first(), false)) != null) {
+                if (own.contains(first.outcome()) || succeeds(first.outcome())) {
+                    return null;
+                }
+            }
+            own.add(send.outcome);
+        }
+        if (message.head().terms().isDirected()) {
+            send.address(queue.call(QueueState::address));
+        }
+        return send;
+    }
+
+    private boolean succeeds(CompletableFuture<SendReceipt> outcome) {
+        if (!outcome.isDone()) {
+            shared.store.drive();
+        }
+        return outcome.handle((receipt, failure) -> failure == null).join();
+    }
+
+    private void accept(List<Claimed> claimed, long[] refs) {
+        int next = 0;
+        for (Claimed one : claimed) {
+            LiveQueue queue = one.member.queue;
+            StoredMessage message = one.member.message;
+            String deadReason = one.member.deadReason;
+            if (one.send != null && deadReason == null) {
+                one.send.reached(refs[next++], queue.settings().durability());
+                continue;
+            }
+            queue.writer().releaseCapacity(message.content().size());
+            if (deadReason != null) {
+                long ref = refs[next++];
+                DeadLetterCause cause = new DeadLetterCause(deadReason, 0, "", shared.millis());
+                queue.run(s -> s.acceptDead(ref, message, cause));
+                shared.events.deadLettered(
+                        queue.topics(),
+                        message.head().id(),
+                        message.content(),
+                        cause,
+                        QueueEvents.NO_SEQUENCE);
+            } else if (one.member.isUrgent()) {
+                sendUrgent(queue, message);
+            }
+        }
+    }
+
+    private static void sendUrgent(LiveQueue queue, StoredMessage message) {
+        try {
+            queue.writer().send(message);
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "FIRE_AND_FORGET message {0} is dropped: {1}",
+                    message.head().id(),
+                    LogText.of(e.getMessage()));
+        }
+    }
+}
