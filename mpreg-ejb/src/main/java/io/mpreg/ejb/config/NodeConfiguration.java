@@ -85,7 +85,7 @@ public record NodeConfiguration(
         TransportKeys transport = new TransportKeys(keys);
         WorkerSettings workers = own.workers();
         SocketSettings socket = transport.socket();
-        GateSettings gate = transport.gate(socket);
+        GateSettings gate = transport.gate(socket, names);
         TicketSettings tickets = transport.tickets();
         PubSubSettings pubSub = systems.pubSub();
         NodeSettings node =

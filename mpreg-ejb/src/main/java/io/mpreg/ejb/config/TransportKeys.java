@@ -28,10 +28,11 @@ final class TransportKeys {
         this.keys = keys;
     }
 
-    GateSettings gate(SocketSettings socket) {
+    GateSettings gate(SocketSettings socket, Iterable<String> names) {
         int preset = Math.min(GateSettings.defaults().maxPayload(), socket.maxFrame());
         return new GateSettings(
-                (int) keys.size("mpreg.transport.max-payload", preset, 1, 64 << 20));
+                (int) keys.size("mpreg.transport.max-payload", preset, 1, 64 << 20),
+                PermissionKeys.read(keys, names, socket.secured()));
     }
 
     SocketSettings socket() {

@@ -30,7 +30,7 @@ public class TicketIssuer implements TicketPort {
 
     @Override
     public String issue(User user) {
-        return opened().issue(user);
+        return opened().issue(user, user.name());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.engine.gate;
 
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 
@@ -33,21 +34,35 @@ public record Caller(String application, String principal, Set<String> roles, Or
         Objects.requireNonNull(origin, "origin");
     }
 
-    /** Returns whether the caller may change how the node treats other clients. */
-    public boolean mayOperate() {
-        return isTrusted() || roles.contains(RoleNames.ADMIN) || roles.contains(RoleNames.OPERATOR);
+    /** Returns whether the caller is a client over a connection that has no user. */
+    public boolean isAnonymous() {
+        return origin == Origin.REMOTE && principal.isEmpty();
     }
 
-    /** Returns whether the caller may view information about other clients. */
-    public boolean mayLook() {
-        return mayOperate() || roles.contains(RoleNames.VIEWER);
+    /** Returns whether the user has a role. A user with none of the node's roles is a client. */
+    public boolean hasRole(String role) {
+        return roles.contains(role)
+                || (role.equals(RoleNames.CLIENT)
+                        && !principal.isEmpty()
+                        && Collections.disjoint(roles, RoleNames.ALL));
     }
 
-    /*
-     * A remote caller without a name means that the node is not secured, so roles do not apply.
-     */
-    private boolean isTrusted() {
-        return origin != Origin.REMOTE || principal.isEmpty();
+    /** Returns the stored name of the owner of what the caller makes; empty if it is anonymous. */
+    public String owner() {
+        if (!principal.isEmpty()) {
+            return "user " + principal;
+        }
+        return origin == Origin.REMOTE ? "" : "app " + application;
+    }
+
+    /** Returns the caller as errors name it. */
+    String label() {
+        if (!principal.isEmpty()) {
+            return "user '" + principal + "'";
+        }
+        return origin == Origin.REMOTE
+                ? "an anonymous client"
+                : "application '" + application + "'";
     }
 
     /** An application in the same process. */

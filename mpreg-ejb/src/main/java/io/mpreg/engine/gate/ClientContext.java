@@ -13,14 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param codec converts the caller's values
  * @param gate checks the requests
  * @param callbacks runs the caller's listeners and functions
+ * @param permissions decides what the caller may do
  */
-public record ClientContext(Caller caller, ValueCodec codec, Gate gate, Executor callbacks) {
+public record ClientContext(
+        Caller caller, ValueCodec codec, Gate gate, Executor callbacks, Permissions permissions) {
 
     public ClientContext {
         Objects.requireNonNull(caller, "caller");
         Objects.requireNonNull(codec, "codec");
         Objects.requireNonNull(gate, "gate");
         Objects.requireNonNull(callbacks, "callbacks");
+    }
+
+    /** Creates a context with the permissions that the gate gives the caller. */
+    public ClientContext(Caller caller, ValueCodec codec, Gate gate, Executor callbacks) {
+        this(caller, codec, gate, callbacks, gate.permissions(caller));
     }
 
     /** Encodes a value and checks the payload limit. */

@@ -5,8 +5,10 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
+import io.mpreg.wire.name.NameGrammar;
 import java.util.Map;
 
 /**
@@ -22,9 +24,47 @@ public final class Gate {
     private static final int MAX_CORRELATION_LENGTH = 256;
 
     private final GateSettings settings;
+    private final AccessPolicy policy;
 
     public Gate(GateSettings settings) {
+        this(settings, Clock.system());
+    }
+
+    public Gate(GateSettings settings, Clock clock) {
+        this(settings, new AccessPolicy(settings.access(), clock));
+    }
+
+    private Gate(GateSettings settings, AccessPolicy policy) {
         this.settings = settings;
+        this.policy = policy;
+    }
+
+    /** Returns a gate with the same permissions, for payloads that the node composes itself. */
+    public Gate withoutPayloadLimit() {
+        return new Gate(new GateSettings(Integer.MAX_VALUE, settings.access()), policy);
+    }
+
+    /** Compiles the permissions of a caller. A client keeps them for its lifetime. */
+    public Permissions permissions(Caller caller) {
+        return policy.permissions(caller);
+    }
+
+    public Denials denials() {
+        return policy.denials();
+    }
+
+    /** Records the attempt to use a name below {@code mpreg.}, and returns its error. */
+    public MpregException reserved(
+            Caller caller, Action action, String name, String message, String field) {
+        denials()
+                .record(
+                        new Denials.Denial(
+                                caller.principal(),
+                                caller.application(),
+                                action.word(),
+                                name,
+                                message));
+        return MpregException.of(ErrorCode.FORBIDDEN, message, Map.of(field, name));
     }
 
     /**
@@ -35,13 +75,15 @@ public final class Gate {
      */
     public void admitPublish(Caller caller, TopicName topic) {
         if (topic.isControl() && caller.origin() != Caller.Origin.NODE) {
-            throw MpregException.of(
-                    ErrorCode.FORBIDDEN,
+            throw reserved(
+                    caller,
+                    Action.PUBLISH,
+                    topic.value(),
                     "topic '"
                             + topic
                             + "' belongs to the control plane: only the node publishes below"
                             + " 'mpreg.'; choose a topic with another prefix",
-                    Map.of("topic", topic.value()));
+                    "topic");
         }
     }
 
@@ -53,13 +95,16 @@ public final class Gate {
      */
     public void admitQueue(Caller caller, String queue) {
         if (queue.startsWith(OWN_QUEUES) && caller.origin() != Caller.Origin.NODE) {
-            throw MpregException.of(
-                    ErrorCode.FORBIDDEN,
+            NameGrammar.checkQueue(queue);
+            throw reserved(
+                    caller,
+                    Action.ADMINISTER,
+                    queue,
                     "queue '"
                             + queue
                             + "' belongs to the node: only the node uses queues below 'mpreg.';"
                             + " choose a name with another prefix",
-                    Map.of("queue", queue));
+                    "queue");
         }
     }
 

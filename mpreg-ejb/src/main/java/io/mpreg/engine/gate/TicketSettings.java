@@ -21,4 +21,9 @@ public record TicketSettings(Duration lifetime, int maxUnused) {
     public static TicketSettings defaults() {
         return new TicketSettings(Duration.ofSeconds(30), 10_000);
     }
+
+    /** Returns the share of one user: a tenth, rounded up. */
+    int maxUnusedPerUser() {
+        return (maxUnused - 1) / 10 + 1;
+    }
 }

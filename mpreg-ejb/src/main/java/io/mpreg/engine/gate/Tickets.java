@@ -4,6 +4,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.engine.time.Clock;
 import java.util.Base64;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class Tickets<T> {
     private static final int BYTES = 32;
     private static final int CHARACTERS = 43;
 
-    private record Unused<T>(T holder, long issued) {}
+    private record Unused<T>(T holder, String user, long issued) {}
 
     private final TicketSettings settings;
     private final Clock clock;
@@ -37,6 +38,7 @@ public final class Tickets<T> {
     /** Insertion order is expiry order, because all tickets have the same lifetime. */
     private final Map<String, Unused<T>> unused = new LinkedHashMap<>();
 
+    private final Map<String, Integer> unusedByUser = new HashMap<>();
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
 
     /** The counted outcomes of ticket operations. */
@@ -74,6 +76,15 @@ public final class Tickets<T> {
      * @throws MpregLimitException if too many tickets are unused
      */
     public String issue(T holder) {
+        return issue(holder, "");
+    }
+
+    /**
+     * Issues a ticket that counts towards the share of a user, unless the name is empty.
+     *
+     * @throws MpregLimitException if too many tickets are unused, of all users or of this one
+     */
+    public String issue(T holder, String user) {
         Objects.requireNonNull(holder, "holder");
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
@@ -87,7 +98,15 @@ public final class Tickets<T> {
                         "too many tickets are unused (mpreg.transport.tickets)",
                         settings.maxUnused());
             }
-            unused.put(ticket, new Unused<>(holder, now));
+            if (!user.isEmpty()
+                    && unusedByUser.getOrDefault(user, 0) >= settings.maxUnusedPerUser()) {
+                count(Outcome.WITHHELD);
+                throw MpregLimitException.of(
+                        "too many tickets of this user are unused (a tenth of mpreg.transport.tickets)",
+                        settings.maxUnusedPerUser());
+            }
+            unusedByUser.merge(user, 1, Integer::sum);
+            unused.put(ticket, new Unused<>(holder, user, now));
             count(Outcome.ISSUED);
         }
         return ticket;
@@ -98,15 +117,36 @@ public final class Tickets<T> {
         synchronized (unused) {
             expire(clock.nanos());
             Unused<T> found = ticket.length() == CHARACTERS ? unused.remove(ticket) : null;
+            if (found != null) {
+                release(found);
+            }
             count(found == null ? Outcome.REFUSED : Outcome.REDEEMED);
             return Optional.ofNullable(found).map(Unused::holder);
         }
     }
 
+    /** Invalidates the unused tickets of a user. */
+    public void revoke(String user) {
+        synchronized (unused) {
+            unused.values().removeIf(ticket -> ticket.user().equals(user));
+            unusedByUser.remove(user);
+        }
+    }
+
+    private void release(Unused<T> ticket) {
+        unusedByUser.computeIfPresent(
+                ticket.user(), (user, count) -> count == 1 ? null : count - 1);
+    }
+
     private void expire(long now) {
         long lifetime = TimeUnit.NANOSECONDS.convert(settings.lifetime());
         Iterator<Unused<T>> oldest = unused.values().iterator();
-        while (oldest.hasNext() && now - oldest.next().issued() >= lifetime) {
+        while (oldest.hasNext()) {
+            Unused<T> next = oldest.next();
+            if (now - next.issued() < lifetime) {
+                return;
+            }
+            release(next);
             oldest.remove();
             count(Outcome.EXPIRED);
         }

@@ -12,6 +12,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
@@ -144,6 +145,10 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /** Returns the cluster; empty for a node that is configured to be alone. */
     public Optional<Cluster> cluster() {
         return systems.cluster();
+    }
+
+    public Gate gate() {
+        return systems.gate();
     }
 
     public Router router() {

@@ -12,7 +12,9 @@ import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cache.CacheClients;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.session.spi.SessionClient;
@@ -21,11 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** The in-process client of one application or session. */
 final class NodeClient implements SessionClient {
 
     private final Systems systems;
+    private final Permissions permissions;
     private final RpcClient rpc;
     private final TopicClient topics;
     private final QueueClient queues;
@@ -40,15 +44,22 @@ final class NodeClient implements SessionClient {
      */
     NodeClient(Systems systems, ClientContext context, Executor calls, Executor queueing) {
         this.systems = systems;
+        this.permissions = context.permissions();
         this.rpc = systems.rpc().client(on(calls, context));
         this.topics = systems.exchange().client(context);
         this.queues = systems.queues().client(on(queueing, context));
         this.regions = systems.cache().clients(context);
-        this.routing = new NodeRouting(systems.policies(), systems.router(), context.caller());
+        this.routing = new NodeRouting(systems.policies(), systems.router(), permissions);
     }
 
     private static ClientContext on(Executor executor, ClientContext context) {
-        return new ClientContext(context.caller(), context.codec(), context.gate(), executor);
+        return new ClientContext(
+                context.caller(), context.codec(), context.gate(), executor, context.permissions());
+    }
+
+    @Override
+    public Permissions permissions() {
+        return permissions;
     }
 
     @Override
@@ -83,7 +94,8 @@ final class NodeClient implements SessionClient {
 
     @Override
     public MonitorClient monitor() {
-        return systems.monitor().client();
+        MonitorClient all = systems.monitor().client();
+        return permissions.isUnrestricted() ? all : new RestrictedMonitor(all, permissions);
     }
 
     @Override
@@ -103,6 +115,10 @@ final class NodeClient implements SessionClient {
 
     @Override
     public Explanation explain(String topic, Optional<MessageKind> kind, Guarantee guarantee) {
+        permissions.authorize(Action.MONITOR, "route.explain");
+        if (!permissions.allows(Action.PUBLISH, topic)) {
+            permissions.authorize(Action.SUBSCRIBE, topic);
+        }
         return systems.router().explain(TopicName.of(topic), kind, guarantee);
     }
 
@@ -113,7 +129,9 @@ final class NodeClient implements SessionClient {
 
     @Override
     public Set<String> regions() {
-        return systems.cache().regions();
+        return systems.cache().regions().stream()
+                .filter(permissions::seesRegion)
+                .collect(Collectors.toSet());
     }
 
     @Override

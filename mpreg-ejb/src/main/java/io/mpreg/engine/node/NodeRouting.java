@@ -1,14 +1,13 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.api.route.RoutePolicyInfo.Source;
 import io.mpreg.api.route.RoutingClient;
-import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.Router;
@@ -31,28 +30,29 @@ public final class NodeRouting implements RoutingClient {
 
     private final PolicyBook book;
     private final Router router;
-    private final Caller caller;
+    private final Permissions permissions;
 
-    public NodeRouting(PolicyBook book, Router router, Caller caller) {
+    public NodeRouting(PolicyBook book, Router router, Permissions permissions) {
         this.book = book;
         this.router = router;
-        this.caller = caller;
+        this.permissions = permissions;
     }
 
     @Override
     public boolean put(RoutePolicy policy) {
-        requireOperator();
+        permissions.authorize(Action.TRANSPORT, "route.policy.put");
         return book.put(entry(policy, Source.OPERATION));
     }
 
     @Override
     public boolean remove(String name) {
-        requireOperator();
+        permissions.authorize(Action.TRANSPORT, "route.policy.remove");
         return book.remove(name);
     }
 
     @Override
     public List<RoutePolicyInfo> policies() {
+        permissions.authorize(Action.MONITOR, "route.policies");
         Map<String, Long> applied = router.statistics().policyApplications();
         return book.entries().stream()
                 .map(
@@ -62,17 +62,6 @@ public final class NodeRouting implements RoutingClient {
                                         entry.source(),
                                         applied.getOrDefault(entry.policy().id(), 0L)))
                 .toList();
-    }
-
-    private void requireOperator() {
-        if (!caller.mayOperate()) {
-            throw MpregException.of(
-                    ErrorCode.FORBIDDEN,
-                    "user '"
-                            + caller.principal()
-                            + "' needs role mpreg-operator to change routing policies",
-                    Map.of("role", "mpreg-operator"));
-        }
     }
 
     /**

@@ -71,7 +71,7 @@ final class Systems implements AutoCloseable {
         this.info = info;
         this.platform = platform;
         ulids = new UlidSource(platform.clock(), () -> ThreadLocalRandom.current().nextLong());
-        gate = new Gate(settings.gate());
+        gate = new Gate(settings.gate(), platform.clock());
         memory = new MemoryBudget(settings.memory(), platform.workers());
         try {
             monitor = track(new NodeMonitor(settings.monitor(), info, platform, ulids));
@@ -139,7 +139,8 @@ final class Systems implements AutoCloseable {
                                     ulids,
                                     router,
                                     monitor,
-                                    memory));
+                                    memory,
+                                    gate));
             rpc.callFrom(exchange::client, settings.router().topicRpc());
             rpc.keepRequestsIn(queues::client, queues::visit);
             rpc.keepResultsIn(
@@ -154,6 +155,7 @@ final class Systems implements AutoCloseable {
             journal().ifPresent(journal -> JournalGauges.register(monitor, journal));
             PubSubGauges.register(monitor, exchange);
             MemoryGauges.register(monitor, memory);
+            DenialEvents.register(this);
             cluster.ifPresent(this::join);
         } catch (RuntimeException | Error e) {
             close();

@@ -181,6 +181,7 @@ public final class Exchange implements AutoCloseable {
         shared.checkOpen();
         SubscriptionTerms terms = SubscriptionTerms.of(spec, shared.settings);
         terms.check(context.caller());
+        terms.authorize(context.permissions());
         return terms;
     }
 
@@ -202,7 +203,7 @@ public final class Exchange implements AutoCloseable {
         SubscriptionHandle handle =
                 spec.durable().isPresent()
                         ? durables.attach(
-                                owner(context.caller()) + '\n' + spec.durable().get(),
+                                context.caller().owner() + '\n' + spec.durable().get(),
                                 spec,
                                 terms,
                                 adapter,
@@ -250,11 +251,8 @@ public final class Exchange implements AutoCloseable {
                 adapter, subscriber, replayed, false, subscriptions.leaving());
     }
 
-    private static String owner(Caller caller) {
-        if (!caller.principal().isEmpty()) {
-            return "user " + caller.principal();
-        }
-        return caller.origin() == Caller.Origin.REMOTE ? "" : "app " + caller.application();
+    int maxSubscriptions() {
+        return shared.settings.maxSubscriptions();
     }
 
     private void sweepLater() {

@@ -12,7 +12,9 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.Publisher;
@@ -128,12 +130,19 @@ final class ExchangeClient implements TopicClient {
         @SuppressWarnings("unchecked") // the codec returns the given type
         MessageListener<Object> any = (MessageListener<Object>) listener;
         SubscriptionTerms terms = exchange.terms(context, spec);
+        if (spec.durable().isPresent() && context.permissions().isPage()) {
+            throw context.permissions()
+                    .deny(
+                            Action.SUBSCRIBE,
+                            spec.durable().get(),
+                            "a public page has no durable names");
+        }
         if (spec.id().isEmpty()) {
-            return exchange.subscribe(context, spec, terms, type, any, null);
+            return withinShare(spec, terms, type, any, null);
         }
         String id = spec.id().get();
         SubscriptionHandle before = subscriptions.get(id);
-        SubscriptionHandle handle = exchange.subscribe(context, spec, terms, type, any, before);
+        SubscriptionHandle handle = withinShare(spec, terms, type, any, before);
         SubscriptionHandle replaced = subscriptions.put(id, handle);
         if (replaced != before) {
             // Another thread subscribed under this id meanwhile.
@@ -151,6 +160,7 @@ final class ExchangeClient implements TopicClient {
         if (limit < 1) {
             throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
         }
+        context.permissions().authorizeSubscription(TopicPattern.of(pattern));
         return exchange.latest(TopicPattern.of(pattern), limit).stream()
                 .map(
                         message ->
@@ -169,5 +179,32 @@ final class ExchangeClient implements TopicClient {
         if (handle != null) {
             handle.unsubscribe();
         }
+    }
+
+    /* Counts the subscription for its user until it ends. A replacement always fits. */
+    private SubscriptionHandle withinShare(
+            SubscriptionSpec spec,
+            SubscriptionTerms terms,
+            Type type,
+            MessageListener<Object> listener,
+            @Nullable SubscriptionHandle before) {
+        UserLimits limits = context.permissions().limits();
+        limits.acquire(
+                UserLimits.Resource.SUBSCRIPTIONS,
+                before == null || before.isOver()
+                        ? exchange.maxSubscriptions()
+                        : Integer.MAX_VALUE);
+        SubscriptionHandle handle;
+        try {
+            handle = exchange.subscribe(context, spec, terms, type, listener, before);
+        } catch (RuntimeException e) {
+            limits.release(UserLimits.Resource.SUBSCRIPTIONS);
+            throw e;
+        }
+        if (limits.apply()) {
+            handle.ended()
+                    .whenComplete((none, why) -> limits.release(UserLimits.Resource.SUBSCRIPTIONS));
+        }
+        return handle;
     }
 }

@@ -22,8 +22,10 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.spi.RefusedStage;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -70,6 +72,7 @@ final class LocalQueues implements QueueClient {
     private final QueueContext shared;
     private final TopicSender topicSending;
     private final ClientContext context;
+    private final Permissions permissions;
     private final boolean autoCreate;
     private final Completions completions;
     private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
@@ -86,13 +89,17 @@ final class LocalQueues implements QueueClient {
         this.shared = shared;
         this.topicSending = topicSending;
         this.context = context;
+        this.permissions = context.permissions();
         this.completions = new Completions(context.callbacks(), shared.batches);
     }
 
     @Override
     public boolean create(QueueSpec spec) {
         admit(spec.name());
-        if (engine.create(spec)) {
+        if (!permissions.usesQueue(spec.name())) {
+            permissions.authorize(Action.ADMINISTER, spec.name());
+        }
+        if (engine.create(spec, permissions)) {
             return true;
         }
         // A remote client learns of the differences itself.
@@ -118,7 +125,7 @@ final class LocalQueues implements QueueClient {
     @Override
     public boolean delete(String queue) {
         QueueArguments.check(queue);
-        admit(queue);
+        authorizeChange(queue);
         return engine.delete(queue);
     }
 
@@ -139,18 +146,33 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public List<String> list() {
-        return engine.names();
+        permissions.authorize(Action.MONITOR, "queue.list");
+        return engine.names().stream().filter(permissions::seesQueue).toList();
     }
 
     @Override
     public Optional<QueueInfo> info(String queue) {
+        if (!permissions.seesQueue(queue)) {
+            permissions.authorize(Action.BROWSE, queue);
+        }
         return Optional.ofNullable(engine.find(queue))
                 .map(found -> new QueueInspector(found).info());
     }
 
     @Override
     public void bind(QueueBinding binding) {
-        LiveQueue queue = own(binding.queue());
+        binding.patterns().stream()
+                .map(TopicPattern::of)
+                .forEach(permissions::authorizeSubscription);
+        // Every subscriber of a topic queue repeats its binding, which needs no ownership.
+        admit(binding.queue());
+        LiveQueue known = engine.find(binding.queue());
+        LiveQueue queue =
+                known != null
+                                && permissions.usesQueue(binding.queue())
+                                && known.bindings().has(binding)
+                        ? known
+                        : own(binding.queue());
         queue.bindings().bind(binding);
         queue.save();
     }
@@ -167,7 +189,7 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public SendReceipt send(String queue, QueueMessage message) {
-        admit(queue);
+        authorizeSend(queue);
         RefusedStage<SendReceipt> refused = refusal(queue, message);
         if (refused != null) {
             throw StoreWait.withCallerTrace(refused.refusal());
@@ -184,7 +206,7 @@ final class LocalQueues implements QueueClient {
     @Override
     public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
         try {
-            admit(queue);
+            authorizeSend(queue);
             RefusedStage<SendReceipt> refused = refusal(queue, message);
             if (refused != null) {
                 return refused;
@@ -222,7 +244,9 @@ final class LocalQueues implements QueueClient {
         }
         text("consumer", spec.id().orElse("-"));
         spec.group().filter(name -> !name.isEmpty()).ifPresent(name -> text("group", name));
-        LiveQueue queue = own(spec.queue());
+        admit(spec.queue());
+        permissions.authorizeRead(Action.CONSUME, spec.queue());
+        LiveQueue queue = engine.get(spec.queue());
         String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
         LocalConsumer replaced = consumers.get(id);
         if (replaced != null) {
@@ -247,12 +271,12 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
-        return new QueueInspector(engine.get(queue)).browse(atLeastOne(limit));
+        return new QueueInspector(readable(queue)).browse(atLeastOne(limit));
     }
 
     /** Lists a page of waiting messages and returns the next cursor. */
     Optional<String> browse(QueuePages.Page page, Predicate<WaitingMessage> sink) {
-        return new QueueInspector(engine.get(page.queue()))
+        return new QueueInspector(readable(page.queue()))
                 .browse(atLeastOne(page.limit()), BrowsePosition.of(page.after()), sink)
                 .map(BrowsePosition::cursor);
     }
@@ -261,19 +285,19 @@ final class LocalQueues implements QueueClient {
     Optional<String> deadLetters(
             QueuePages.Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
         long after = page.after().map(BrowsePosition::number).orElse(-1L);
-        return new DeadLetterAdmin(engine, engine.get(page.queue()))
+        return new DeadLetterAdmin(engine, readable(page.queue()))
                 .list(new HashSet<>(ids), atLeastOne(page.limit()), after, sink)
                 .map(String::valueOf);
     }
 
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
-        return new DeadLetterAdmin(engine, engine.get(queue)).list(atLeastOne(limit));
+        return new DeadLetterAdmin(engine, readable(queue)).list(atLeastOne(limit));
     }
 
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
-        return new DeadLetterAdmin(engine, engine.get(queue)).find(messageId);
+        return new DeadLetterAdmin(engine, readable(queue)).find(messageId);
     }
 
     @Override
@@ -292,7 +316,11 @@ final class LocalQueues implements QueueClient {
     }
 
     private Redrive redriving(String queue, RedriveSpec spec) {
-        spec.to().ifPresent(this::admit);
+        if (spec.to().isPresent()) {
+            // The letters become readable in the other queue.
+            authorizeSend(spec.to().get());
+            permissions.authorizeRead(Action.BROWSE, queue);
+        }
         return new DeadLetterAdmin(engine, own(queue)).redrive(spec);
     }
 
@@ -307,7 +335,27 @@ final class LocalQueues implements QueueClient {
 
     /** Returns a queue after checking that this client may change it and consume from it. */
     private LiveQueue own(String queue) {
+        authorizeChange(queue);
+        return engine.get(queue);
+    }
+
+    private void authorizeChange(String queue) {
         admit(queue);
+        LiveQueue known = engine.find(queue);
+        permissions.authorizeOwned(
+                Action.ADMINISTER,
+                queue,
+                known == null ? "" : known.owner(),
+                permissions.usesQueue(queue));
+    }
+
+    private void authorizeSend(String queue) {
+        admit(queue);
+        permissions.authorize(Action.SEND, queue);
+    }
+
+    private LiveQueue readable(String queue) {
+        permissions.authorizeRead(Action.BROWSE, queue);
         return engine.get(queue);
     }
 
@@ -325,13 +373,14 @@ final class LocalQueues implements QueueClient {
             BiFunction<QueueWriter, StoredMessage, CompletableFuture<SendReceipt>> sending) {
         DeliveryTerms terms = terms(message);
         MessageContent content = content(message.topic(), message);
-        LiveQueue queue = autoCreate ? engine.getOrCreate(name) : engine.get(name);
+        LiveQueue queue = autoCreate ? engine.getOrCreate(name, permissions) : engine.get(name);
         boolean ownLife = message.timeToLive().isPresent();
         return sending.apply(queue.writer(), stamped(queue, id(message), content, terms, ownLife));
     }
 
     private CompletableFuture<RoutedReceipt> route(
             String topic, QueueMessage message, SendStrategy strategy) {
+        permissions.authorize(Action.SEND, topic);
         DeliveryTerms terms = terms(message);
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
@@ -341,7 +390,10 @@ final class LocalQueues implements QueueClient {
                 strategy,
                 content,
                 id,
-                queue -> queue.writer().send(stamped(queue, id, content, terms, ownLife)));
+                queue -> {
+                    permissions.authorizeUnlessDenied(Action.SEND, queue.name());
+                    return queue.writer().send(stamped(queue, id, content, terms, ownLife));
+                });
     }
 
     private Ulid id(QueueMessage message) {

@@ -9,7 +9,10 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -146,10 +149,10 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     /** Returns a queue, and creates it first if it is missing and the settings allow that. */
-    LiveQueue getOrCreate(String name) {
+    LiveQueue getOrCreate(String name, Permissions by) {
         LiveQueue queue = find(name);
         if (queue == null && shared.settings.autoCreate()) {
-            create(name, shared.settings.queue());
+            create(name, shared.settings.queue(), by);
             queue = find(name);
         }
         return queue == null ? get(name) : queue;
@@ -160,12 +163,13 @@ public final class QueueEngine implements AutoCloseable {
         return queues.keySet().stream().sorted().toList();
     }
 
-    boolean create(QueueSpec spec) {
+    boolean create(QueueSpec spec, @Nullable Permissions by) {
         QueueArguments.check(spec.name());
-        return create(spec.name(), QueueArguments.settings(spec, shared.settings.queue()));
+        return create(spec.name(), QueueArguments.settings(spec, shared.settings.queue()), by);
     }
 
-    private boolean create(String name, QueueSettings settings) {
+    /* The maker is null if it is the node. */
+    private boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
         QueueArguments.check(name);
         creationLock.lock();
         try {
@@ -181,12 +185,27 @@ public final class QueueEngine implements AutoCloseable {
                                 + " or raise the limit",
                         shared.settings.maxQueues());
             }
+            if (by != null) {
+                by.authorizeUnlessDenied(Action.ADMINISTER, name);
+                by.limits()
+                        .checkShare(
+                                UserLimits.Resource.QUEUES,
+                                shared.settings.maxQueues(),
+                                queues.values(),
+                                LiveQueue::owner);
+            }
             if (!shared.account.reserve(LiveQueue.BYTES)) {
                 throw shared.memory.refusal("queue '" + name + "'");
             }
             LiveQueue queue;
             try {
-                queue = LiveQueue.create(shared, numbers + 1, name, settings);
+                queue =
+                        LiveQueue.create(
+                                shared,
+                                numbers + 1,
+                                name,
+                                settings,
+                                by == null ? "" : by.caller().owner());
             } catch (MpregException e) {
                 shared.account.release(LiveQueue.BYTES);
                 throw e;

@@ -201,7 +201,7 @@ final class TopicSender {
     private CompletableFuture<RoutedReceipt> deadLetter(Routed routed) {
         String name = QueueEngineSettings.UNROUTABLE;
         if (engine.find(name) == null) {
-            engine.create(QueueSpec.named(name));
+            engine.create(QueueSpec.named(name), null);
         }
         LiveQueue queue = engine.get(name);
         String reason = "no queue is bound to a pattern that matches '" + routed.topic + "'";

@@ -2,6 +2,8 @@ package io.mpreg.engine.route;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
+import io.mpreg.engine.gate.DataSources;
+import io.mpreg.engine.gate.Permissions;
 
 /**
  * Redacts control events for users who may not see other users' data: the topic stays, and the
@@ -16,13 +18,12 @@ public final class ControlView {
 
     private ControlView() {}
 
-    /** Returns a message as a restricted user sees it. */
-    public static UnifiedMessage of(UnifiedMessage message, String principal) {
-        if (!message.topic().isControl()) {
+    /** Returns a message as a reader sees it. */
+    public static UnifiedMessage of(UnifiedMessage message, Permissions reader) {
+        if (reader.isUnrestricted() || !message.topic().isControl()) {
             return message;
         }
-        String about = message.headers().values().get(Headers.PRINCIPAL);
-        return about != null && about.equals(principal)
+        return DataSources.readsEvent(reader, message.topic(), message.headers(), message.payload())
                 ? message
                 : message.with(NOTHING, message.headers().without(Headers.PRINCIPAL));
     }

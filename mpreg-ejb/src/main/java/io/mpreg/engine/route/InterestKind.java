@@ -9,7 +9,6 @@ public enum InterestKind {
     PROVIDER(MpregSystem.RPC),
     CACHE_RULE(MpregSystem.CACHE),
     FEDERATION_RULE(MpregSystem.FEDERATION),
-    ACCESS_RULE(MpregSystem.TRANSPORT),
     HANDLER(MpregSystem.TRANSPORT);
 
     private final MpregSystem system;

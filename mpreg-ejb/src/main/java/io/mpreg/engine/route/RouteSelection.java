@@ -32,7 +32,6 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     private final Query query;
     private final RoutingPolicy policy;
     private final List<Excluded> excluded = new ArrayList<>(0);
-    private final List<AccessRule> rules = new ArrayList<>(0);
     private final List<Interest> disabled = new ArrayList<>(0);
     private List<Entry> chosen = new ArrayList<>(4);
     private Map<Interest, Integer> positions = Map.of();
@@ -59,10 +58,6 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     @Override
     public void accept(Entry entry) {
         Interest interest = entry.interest();
-        if (interest instanceof AccessRule rule) {
-            rules.add(rule);
-            return;
-        }
         String reason = mismatch(entry);
         if (!reason.isEmpty()) {
             excluded.add(new Excluded(entry, reason));
@@ -139,9 +134,9 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         positions.put(chosen.get(chosen.size() - 1).interest(), chosen.size() - 1);
     }
 
-    /** Applies rules and policy, after all matches have been accepted. */
+    /** Applies the policy, after all matches have been accepted. */
     void decide() {
-        if (!rules.isEmpty() || !isUnrestricted()) {
+        if (!isUnrestricted()) {
             chosen = without(this::exclusion);
         } else {
             chosen = enabled();
@@ -194,12 +189,6 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     /** Returns the reason to exclude an interest; empty if there is none. */
     private String exclusion(Entry entry) {
         Interest interest = entry.interest();
-        for (AccessRule rule : rules) {
-            Optional<String> denied = rule.denies(query.topic(), interest);
-            if (denied.isPresent()) {
-                return "access rule '" + rule.id() + "': " + denied.get();
-            }
-        }
         Optional<String> off = interest.disabled();
         if (off.isPresent()) {
             disabled.add(interest);

@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Finds the receivers of a topic in all four systems, and dispatches messages to them.
  *
- * <p>Subscriptions, queue bindings, providers, cache rules, federation rules and access rules are
- * all registered and matched here.
+ * <p>Subscriptions, queue bindings, providers, cache rules and federation rules are all registered
+ * and matched here.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; routing is never blocked by a change.
  */

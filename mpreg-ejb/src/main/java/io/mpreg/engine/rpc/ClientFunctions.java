@@ -5,8 +5,10 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
@@ -14,6 +16,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.name.Version;
 import java.util.Map;
 import java.util.Set;
@@ -56,13 +59,20 @@ final class ClientFunctions {
         FunctionOffer offer = FunctionOffer.of(spec);
         if (TopicName.of(spec.name()).isControl()
                 && owner.caller().origin() != Caller.Origin.NODE) {
-            throw MpregException.of(
-                    ErrorCode.FORBIDDEN,
-                    "function '"
-                            + spec.name()
-                            + "': only the node provides functions below 'mpreg.'",
-                    Map.of("function", spec.name()));
+            throw owner.gate()
+                    .reserved(
+                            owner.caller(),
+                            Action.REGISTER,
+                            spec.name(),
+                            "function '"
+                                    + spec.name()
+                                    + "': only the node provides functions below 'mpreg.'",
+                            "function");
         }
+        Permissions permissions = owner.permissions();
+        permissions.authorize(Action.REGISTER, spec.name());
+        spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
+        spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
         Provided entry = new Provided(offer.name(), offer.version());
         if (!provided.add(entry)) {
             throw MpregException.of(
@@ -76,7 +86,7 @@ final class ClientFunctions {
         }
         Provider provider = providers.createLocal(offer, owner, handler, host);
         try {
-            providers.add(provider);
+            providers.add(provider, permissions);
         } catch (MpregException e) {
             provided.remove(entry);
             throw e;

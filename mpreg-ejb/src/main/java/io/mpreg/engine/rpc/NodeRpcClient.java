@@ -15,6 +15,8 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.provider.Providers;
@@ -77,9 +79,9 @@ final class NodeRpcClient implements RpcClient {
     @Override
     public RpcResult execute(RpcRequest request) {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
-            return await(durable.get().execute(request, context), () -> {});
+            return await(durable.get().execute(authorized(request, true), context), () -> {});
         }
-        OpenRequest execution = requests.accept(request, context);
+        OpenRequest execution = requests.accept(authorized(request, false), context);
         return await(
                 execution.result(), () -> execution.cancel("the calling thread was interrupted"));
     }
@@ -107,11 +109,12 @@ final class NodeRpcClient implements RpcClient {
 
     private <T> CompletionStage<T> start(RpcRequest request, Function<RpcResult, T> answer) {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
-            return startDurable(() -> durable.get().execute(request, context), answer);
+            return startDurable(
+                    () -> durable.get().execute(authorized(request, true), context), answer);
         }
         OpenRequest execution;
         try {
-            execution = requests.accept(request, context);
+            execution = requests.accept(authorized(request, false), context);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -129,13 +132,16 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public String submit(RpcRequest request) {
-        return await(durable.get().submit(request, context, Optional.empty()), () -> {});
+        return await(
+                durable.get().submit(authorized(request, true), context, Optional.empty()),
+                () -> {});
     }
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
         return startDurable(
-                () -> durable.get().submit(request, context, Optional.empty()), id -> id);
+                () -> durable.get().submit(authorized(request, true), context, Optional.empty()),
+                id -> id);
     }
 
     @Override
@@ -145,7 +151,8 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public boolean cancel(String requestId) {
-        return requests.cancel(requestId) || durable.get().cancel(requestId);
+        return requests.cancel(requestId, context.permissions())
+                || durable.get().cancel(requestId, context.permissions());
     }
 
     @Override
@@ -155,29 +162,40 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public List<FunctionInfo> functions(String pattern) {
+        context.permissions().authorize(Action.MONITOR, "rpc.list");
         TopicPattern wanted = TopicPattern.of(pattern);
         return providers.functions().stream()
                 .filter(info -> wanted.matches(TopicName.of(info.name())))
+                .filter(info -> context.permissions().seesFunction(info.name()))
                 .toList();
     }
 
     @Override
     public RpcPlan explain(RpcRequest request) {
-        return requests.explain(request, context);
+        return requests.explain(authorized(request, false), context);
     }
 
     @Override
     public Optional<CommandProgress> progress(String commandId) {
-        return requests.progress(commandId);
+        return requests.progress(commandId, context.permissions());
     }
 
     @Override
     public List<CommandProgress> active() {
-        return requests.active();
+        context.permissions().authorize(Action.MONITOR, "rpc.active");
+        return requests.active(context.permissions());
     }
 
     @Override
     public List<FunctionReport> analytics() {
-        return requests.analytics();
+        context.permissions().authorize(Action.MONITOR, "rpc.analytics");
+        return requests.analytics().stream()
+                .filter(report -> context.permissions().seesFunction(report.function()))
+                .toList();
+    }
+
+    private RpcRequest authorized(RpcRequest request, boolean stored) {
+        CallRights.authorizeCall(context.permissions(), request, stored);
+        return request;
     }
 }

@@ -69,6 +69,27 @@ public final class RpcEngine implements AutoCloseable {
             Router router,
             Monitor monitor,
             MemoryBudget memory) {
+        this(
+                settings,
+                node,
+                platform,
+                ulids,
+                router,
+                monitor,
+                memory,
+                new Gate(GateSettings.defaults()));
+    }
+
+    /** Creates an engine whose stored and triggered calls are subject to the rules of a gate. */
+    public RpcEngine(
+            RpcSettings settings,
+            NodeInfo node,
+            Platform platform,
+            UlidSource ulids,
+            Router router,
+            Monitor monitor,
+            MemoryBudget memory,
+            Gate gate) {
         Random random = new Random(ulids.next().low());
         providers = new Providers(router);
         host =
@@ -93,7 +114,7 @@ public final class RpcEngine implements AutoCloseable {
                 new ClientContext(
                         Caller.NODE,
                         new TreeCodec(),
-                        new Gate(new GateSettings(Integer.MAX_VALUE)),
+                        gate.withoutPayloadLimit(),
                         platform.workers());
         topics = new TopicTriggers(host, requests, () -> durable, own);
         new BuiltIns(host).register(new ClientFunctions(host, requests, providers, topics, own));

@@ -4,6 +4,7 @@ import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.ClusterOperations;
 import io.mpreg.engine.session.admin.MonitorOperations;
 import io.mpreg.engine.session.admin.RouteOperations;
+import io.mpreg.engine.session.admin.SecurityOperations;
 import io.mpreg.engine.session.cache.CacheOperations;
 import io.mpreg.engine.session.core.BreakerRule;
 import io.mpreg.engine.session.core.OperationRegistry;
@@ -12,6 +13,7 @@ import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
+import io.mpreg.engine.session.spi.OperationActions;
 import io.mpreg.engine.session.topic.TopicOperations;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,7 +45,7 @@ final class OperationTable {
         if (op.equals("hello") || op.equals("ping") || op.startsWith("transport.")) {
             return BreakerRule.ALWAYS;
         }
-        return op.startsWith("monitor.") || FINISHING.contains(op)
+        return op.startsWith("monitor.") || op.startsWith("session.") || FINISHING.contains(op)
                 ? BreakerRule.UNLESS_FORCED
                 : BreakerRule.IF_ALLOWED;
     }
@@ -63,6 +65,7 @@ final class OperationTable {
         MonitorOperations.operations(all.on(SessionHandlers::session));
         ClusterOperations.operations(all.on(SessionHandlers::session));
         BreakerOperations.operations(all.on(SessionHandlers::session));
+        SecurityOperations.operations(all.on(SessionHandlers::session));
         return all;
     }
 
@@ -107,8 +110,10 @@ final class OperationTable {
 
         private Group<H> add(String op, ProtocolOperation<H> operation, boolean mayBlock) {
             ProtocolOperation<SessionHandlers> bound =
-                    (handlers, fields, answer) ->
-                            operation.run(handler.apply(handlers), fields, answer);
+                    (handlers, fields, answer) -> {
+                        OperationActions.authorize(handlers.session().permissions(), op);
+                        operation.run(handler.apply(handlers), fields, answer);
+                    };
             if (entries.put(op, new Entry(bound, mayBlock, rule(op))) != null) {
                 throw new IllegalStateException("operation '" + op + "' is registered twice");
             }

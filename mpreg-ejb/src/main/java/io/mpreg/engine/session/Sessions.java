@@ -9,6 +9,7 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionClients;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.Platform;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
@@ -122,8 +124,9 @@ public final class Sessions implements AutoCloseable {
         if (closed) {
             throw stopping();
         }
-        Session session =
-                new Session(host, operations, caller, clients.client(caller), channel, dialect);
+        SessionClient client = clients.client(caller);
+        client.permissions().limits().acquireSession();
+        Session session = new Session(host, operations, caller, client, channel, dialect);
         open.add(session.core());
         if (closed) {
             session.core().close(CloseCode.GOING_AWAY, "the node is stopping");
@@ -131,6 +134,11 @@ public final class Sessions implements AutoCloseable {
         }
         session.core().start();
         return session;
+    }
+
+    /** Sets the action that runs when an operator ends all sessions of a user. */
+    public void onUserEnded(Consumer<String> action) {
+        host.onUserEnded(action);
     }
 
     private static MpregException stopping() {

@@ -348,22 +348,6 @@ class UnifiedRouterTest {
         add(InterestKind.QUEUE_BINDING, "q", "*.eu.*").disabled = Optional.of("paused");
         add(InterestKind.PROVIDER, "p", "orders.eu.created");
         add(new StubInterest(InterestKind.SUBSCRIPTION, "far", cluster("b", 900, 1, 1)), "#");
-        add(InterestKind.SUBSCRIPTION, "spy", "orders.#");
-        router.add(
-                TopicPattern.of("orders.#"),
-                new AccessRule() {
-                    @Override
-                    public String id() {
-                        return "no-spies";
-                    }
-
-                    @Override
-                    public Optional<String> denies(TopicName topic, Interest receiver) {
-                        return receiver.id().equals("spy")
-                                ? Optional.of("role 'sales' is needed")
-                                : Optional.empty();
-                    }
-                });
         router.policies(
                 List.of(
                         Routes.within(
@@ -380,13 +364,12 @@ class UnifiedRouterTest {
                 .containsExactly(tuple("s", MpregSystem.PUBSUB));
         assertThat(all.excluded())
                 .extracting(Explanation.Exclusion::id)
-                .containsExactlyInAnyOrder("q", "p", "far", "spy");
+                .containsExactlyInAnyOrder("q", "p", "far");
         assertThat(reason(all, "q")).contains("guarantee");
         assertThat(reason(all, "p")).contains("by its name");
         Explanation kept = Routes.explain(router, ORDER, Optional.empty());
         assertThat(reason(kept, "q")).contains("paused");
         assertThat(reason(all, "far")).contains("policy 'fast'").contains("ms");
-        assertThat(reason(all, "spy")).contains("no-spies").contains("sales");
 
         Explanation rpc = Routes.explain(router, ORDER, Optional.of(MessageKind.RPC));
         assertThat(rpc.receivers()).extracting(Explanation.Receiver::id).containsExactly("p");

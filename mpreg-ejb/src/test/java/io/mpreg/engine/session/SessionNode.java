@@ -16,6 +16,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -215,7 +216,12 @@ public final class SessionNode implements AutoCloseable {
 
         @Override
         public RoutingClient routing() {
-            return new NodeRouting(policies, router, context.caller());
+            return new NodeRouting(policies, router, context.permissions());
+        }
+
+        @Override
+        public Permissions permissions() {
+            return context.permissions();
         }
 
         @Override

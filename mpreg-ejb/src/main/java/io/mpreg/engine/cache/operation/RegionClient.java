@@ -32,6 +32,7 @@ import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import java.time.Instant;
@@ -60,6 +61,11 @@ public final class RegionClient implements CacheClient, RegionDifferences {
     /** True if the client has a correlation id, so that the monitor records every read. */
     private final boolean correlated;
 
+    private final RegionRights rights;
+
+    /** Whether a read may use the hot slots, which record and check nothing. */
+    private final boolean readsHot;
+
     private final AtomicUpdates updates;
     private final DecodedValues decoded;
     private volatile @Nullable Region known;
@@ -70,6 +76,8 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         this.name = name;
         this.cause = cause;
         this.correlated = cause.correlation().isPresent();
+        this.rights = new RegionRights(context.permissions(), name);
+        this.readsHot = !correlated && rights.reads();
         this.decoded = new DecodedValues(context.codec());
         this.updates = new AtomicUpdates(core, context, cause);
     }
@@ -83,7 +91,10 @@ public final class RegionClient implements CacheClient, RegionDifferences {
     public boolean configure(RegionSpec spec) {
         core.ensureOpen();
         EntryStores.check(spec);
-        if (core.regions().create(name, spec)) {
+        if (core.regions().find(name) == null || !context.permissions().seesRegion(name)) {
+            rights.administer("");
+        }
+        if (core.regions().create(name, spec, context.permissions())) {
             return true;
         }
         Map<String, Difference> differs = differences(spec);
@@ -109,7 +120,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
     @Override
     public Optional<Value> get(String key) {
         // No check for a closed cache is needed here: it has no hot slots.
-        Region region = correlated ? null : known;
+        Region region = readsHot ? known : null;
         Payload hot = region == null ? null : region.readHot(key);
         if (region == null || hot == null) {
             RegionEntry entry = read(key);
@@ -151,7 +162,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         CacheNames.options(options);
         RegionEntry entry = read(key);
         if (entry != null) {
-            if (Region.of(entry).needsRefresh(entry) && entry.beginRefresh()) {
+            if (Region.of(entry).needsRefresh(entry) && rights.writes() && entry.beginRefresh()) {
                 core.loader().refresh(request(key, type, loader, options), entry);
             }
             return decoded.of(entry, type).orElse(null);
@@ -169,7 +180,8 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         CacheNames.options(options);
         RegionEntry entry = read(key);
         if (entry != null) {
-            boolean old = Region.of(entry).needsRefresh(entry) && entry.beginRefresh();
+            boolean old =
+                    Region.of(entry).needsRefresh(entry) && rights.writes() && entry.beginRefresh();
             return new CacheLookup(
                     Optional.of(value(entry.value())),
                     old ? Optional.of(reserve(key, options, entry)) : Optional.empty());
@@ -229,6 +241,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
 
     @Override
     public boolean remove(String key) {
+        rights.invalidate();
         core.ensureOpen();
         return core.cascade().remove(new KeyRef(name, CacheNames.key(key)), cause.orCurrent());
     }
@@ -250,6 +263,14 @@ public final class RegionClient implements CacheClient, RegionDifferences {
 
     @Override
     public int invalidateDependency(String key) {
+        if (!context.permissions().isUnrestricted()) {
+            CacheNames.inputs(name, key).stream()
+                    .filter(input -> core.regions().find(input.region()) != null)
+                    .forEach(
+                            input ->
+                                    context.permissions()
+                                            .authorize(Action.CACHE_WRITE, input.region()));
+        }
         return invalidate(Invalidation.dependency(key));
     }
 
@@ -259,6 +280,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
+        rights.read();
         core.ensureOpen();
         CacheNames.key(key);
         return updates.atomic(obtain(), key, operation, expected, value);
@@ -269,11 +291,13 @@ public final class RegionClient implements CacheClient, RegionDifferences {
             String key, StructureType type, String operation, Map<String, ?> arguments) {
         core.ensureOpen();
         CacheNames.key(key);
+        rights.structure(operation);
         return updates.structure(this::obtain, find(key), key, type, operation, arguments);
     }
 
     @Override
     public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
+        rights.inspect();
         core.ensureOpen();
         if (limit < 1) {
             throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
@@ -294,6 +318,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
 
     @Override
     public CompletionStage<PeerWarmUp> warmFromPeers() {
+        rights.invalidate();
         core.ensureOpen();
         Region region = core.regions().find(name);
         if (region == null || region.spec().mode() != RegionSpec.Mode.REPLICATED) {
@@ -312,12 +337,17 @@ public final class RegionClient implements CacheClient, RegionDifferences {
 
     @Override
     public CompletionStage<CacheCheck> check(boolean repair) {
+        rights.inspect();
+        if (repair) {
+            rights.invalidate();
+        }
         core.ensureOpen();
         return core.cluster().check(name, repair);
     }
 
     @Override
     public long clear() {
+        rights.invalidate();
         core.ensureOpen();
         Region region = core.regions().find(name);
         return region == null ? 0 : core.cascade().clear(region, cause.orCurrent());
@@ -325,12 +355,14 @@ public final class RegionClient implements CacheClient, RegionDifferences {
 
     @Override
     public boolean removeRegion() {
+        rights.administer(core.regions().owner(name));
         core.ensureOpen();
         return core.cascade().removeRegion(name, cause.orCurrent());
     }
 
     @Override
     public CacheStats stats() {
+        rights.inspect();
         core.ensureOpen();
         Region region = core.regions().find(name);
         if (region == null) {
@@ -342,11 +374,13 @@ public final class RegionClient implements CacheClient, RegionDifferences {
     }
 
     private int invalidate(Invalidation invalidation) {
+        rights.invalidate();
         core.ensureOpen();
         return core.cascade().invalidate(name, invalidation, cause.orCurrent());
     }
 
     private @Nullable RegionEntry read(String key) {
+        rights.read();
         core.ensureOpen();
         Region region = known();
         RegionEntry entry = region == null ? null : region.read(key);
@@ -393,6 +427,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
     }
 
     private @Nullable Region find(String key) {
+        rights.read();
         core.ensureOpen();
         CacheNames.key(key);
         return known();
@@ -408,8 +443,12 @@ public final class RegionClient implements CacheClient, RegionDifferences {
     }
 
     private Region obtain() {
+        rights.write();
         Region region = known;
         if (region == null || region.isRemoved()) {
+            if (core.regions().find(name) == null) {
+                core.regions().create(name, RegionSpec.defaults(), context.permissions());
+            }
             region = core.regions().obtain(name);
             known = region;
         }

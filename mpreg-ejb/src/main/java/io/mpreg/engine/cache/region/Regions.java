@@ -4,6 +4,9 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.store.EntryStores;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.UserLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +32,8 @@ public final class Regions {
     private final Function<Region, CacheCluster.RegionListener> coordination;
     private final ConcurrentHashMap<String, Region> regions = new ConcurrentHashMap<>();
     private final Map<String, Long> removed = new HashMap<>();
+
+    private final Map<String, String> owners = new HashMap<>();
     private long formerUses;
     private boolean closed;
 
@@ -64,6 +69,28 @@ public final class Regions {
         return true;
     }
 
+    /** Creates a region that belongs to a caller; returns false if it exists. */
+    public synchronized boolean create(String name, RegionSpec spec, Permissions by) {
+        if (regions.containsKey(name)) {
+            return false;
+        }
+        by.authorizeUnlessDenied(Action.ADMINISTER, name);
+        by.limits()
+                .checkShare(
+                        UserLimits.Resource.REGIONS,
+                        settings.maxRegions(),
+                        owners.values(),
+                        Function.identity());
+        obtain(name, spec);
+        owners.put(name, by.caller().owner());
+        return true;
+    }
+
+    /** Returns the user or application that made a region; empty for none. */
+    public synchronized String owner(String name) {
+        return owners.getOrDefault(name, "");
+    }
+
     private synchronized Region obtain(String name, RegionSpec spec) {
         Region present = regions.get(name);
         if (present != null) {
@@ -93,6 +120,7 @@ public final class Regions {
         long now = shared.clock().nanos();
         removed.values().removeIf(since -> now - since > REMOVAL_GRACE_NANOS);
         removed.put(name, now);
+        owners.remove(name);
         Region region = regions.remove(name);
         if (region != null) {
             region.remove();

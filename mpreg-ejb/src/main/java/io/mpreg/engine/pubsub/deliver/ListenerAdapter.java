@@ -79,12 +79,12 @@ public final class ListenerAdapter {
 
     /** Returns whether control events about other users must be redacted for this listener. */
     boolean isRestricted() {
-        return !context.caller().mayLook();
+        return !context.permissions().isUnrestricted();
     }
 
     /** Returns a message as the listener's user may see it. */
     UnifiedMessage view(UnifiedMessage message) {
-        return ControlView.of(message, context.caller().principal());
+        return ControlView.of(message, context.permissions());
     }
 
     SubscriptionOwner owner() {

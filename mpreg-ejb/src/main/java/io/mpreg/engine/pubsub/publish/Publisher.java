@@ -9,6 +9,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.PrincipalHeader;
@@ -132,6 +133,7 @@ public final class Publisher {
         shared.checkOpen();
         TopicName topic = topics.of(publication.topic());
         context.gate().admitPublish(context.caller(), topic);
+        context.permissions().authorize(Action.PUBLISH, topic.value());
         context.gate().admitHeaders(context.caller(), publication.headers());
         check(publication);
         return topic;

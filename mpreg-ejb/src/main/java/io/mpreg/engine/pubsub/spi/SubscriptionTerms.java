@@ -5,6 +5,7 @@ import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,14 @@ public record SubscriptionTerms(
                     "BLOCK makes publishers wait, so only subscribers in the process of the node"
                             + " may use it; choose DROP_OLDEST, DROP_NEWEST, COALESCE or"
                             + " DISCONNECT");
+        }
+    }
+
+    /** Checks that the subscriber may receive every topic of the patterns, and join the group. */
+    public void authorize(Permissions permissions) {
+        if (!permissions.isUnrestricted()) {
+            patterns.patterns().forEach(permissions::authorizeSubscription);
+            group.ifPresent(permissions::authorizeGroup);
         }
     }
 

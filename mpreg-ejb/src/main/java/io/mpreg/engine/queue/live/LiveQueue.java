@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -49,6 +50,7 @@ public final class LiveQueue {
     private final QueueContext shared;
     private final int number;
     private final String name;
+    private final String owner;
     private volatile QueueSettings settings;
     private final QueueTopics topics;
 
@@ -71,6 +73,7 @@ public final class LiveQueue {
         this.shared = shared;
         this.number = stored.number();
         this.name = stored.name();
+        this.owner = stored.owner();
         this.settings = stored.settings();
         this.topics = new QueueTopics(name);
         this.capacity =
@@ -93,10 +96,11 @@ public final class LiveQueue {
 
     /** Creates and stores a new queue, with one unnamed consumer group. */
     public static LiveQueue create(
-            QueueContext shared, int number, String name, QueueSettings settings) {
+            QueueContext shared, int number, String name, QueueSettings settings, String owner) {
         List<StoredQueue.StoredGroup> groups =
                 List.of(new StoredQueue.StoredGroup(0, Optional.empty()));
-        StoredQueue stored = new StoredQueue(number, name, settings, false, groups, List.of());
+        StoredQueue stored =
+                new StoredQueue(number, name, settings, false, groups, List.of(), owner);
         shared.store.save(stored);
         return new LiveQueue(shared, stored);
     }
@@ -107,6 +111,11 @@ public final class LiveQueue {
 
     public int number() {
         return number;
+    }
+
+    /** Returns the user or application that made the queue; empty for none. */
+    public String owner() {
+        return owner;
     }
 
     public String name() {
@@ -273,7 +282,8 @@ public final class LiveQueue {
                                             settings,
                                             s.groups().isPaused(),
                                             s.groups().stored(),
-                                            bindings.all()));
+                                            bindings.all(),
+                                            owner));
             if (!closed) {
                 shared.store.save(current);
             }
@@ -306,7 +316,15 @@ public final class LiveQueue {
                 s -> {
                     ConsumerGroup group = s.groups().join(groupName);
                     LocalConsumer consumer =
-                            new LocalConsumer(this, group, id, spec, client, type, listener);
+                            new LocalConsumer(
+                                    this,
+                                    group,
+                                    s.nameFor(new ConsumerName(groupName, id), client.idOwner()),
+                                    id,
+                                    spec,
+                                    client,
+                                    type,
+                                    listener);
                     s.attach(consumer);
                     return consumer;
                 });

@@ -68,6 +68,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     LocalConsumer(
             LiveQueue live,
             ConsumerGroup group,
+            ConsumerName name,
             String id,
             ConsumerSpec spec,
             Client client,
@@ -75,7 +76,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             DeliveryListener<Object> listener) {
         super(
                 group,
-                new ConsumerName(spec.group().orElse(""), id),
+                name,
                 spec.id().map(ConsumerIdKind::of).orElse(ConsumerIdKind.NONE),
                 spec.exclusive(),
                 prefetch(spec, live.shared().settings));
@@ -91,7 +92,18 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     }
 
     /** The client that owns a consumer. */
-    public record Client(ClientContext context, Completions completions) {}
+    public record Client(ClientContext context, Completions completions) {
+
+        /**
+         * Returns the owner of the client's consumer ids. On an open node only users own theirs.
+         */
+        String idOwner() {
+            return context.permissions().settings().secured()
+                            || !context.caller().principal().isEmpty()
+                    ? context.caller().owner()
+                    : "";
+        }
+    }
 
     @Override
     public String id() {

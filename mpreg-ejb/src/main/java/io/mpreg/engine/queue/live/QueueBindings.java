@@ -97,4 +97,18 @@ public final class QueueBindings {
             router.remove(pattern, binding);
         }
     }
+
+    /** Returns whether binding would change nothing. */
+    public synchronized boolean has(QueueBinding binding) {
+        return binding.patterns().stream()
+                .allMatch(
+                        pattern ->
+                                new BindingInterest(
+                                                queue,
+                                                pattern,
+                                                binding.priority(),
+                                                binding.weight(),
+                                                binding.enabled())
+                                        .equals(byPattern.get(TopicPattern.of(pattern))));
+    }
 }

@@ -10,8 +10,21 @@ import java.util.Objects;
  *     id
  */
 public record ConsumerName(String group, String id) {
+    private static final char OWNER_MARK = '\0';
+
     public ConsumerName {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(id, "id");
+    }
+
+    /** Returns this name in the namespace of an owner. */
+    public ConsumerName ownedBy(String owner) {
+        return new ConsumerName(group, id + OWNER_MARK + owner);
+    }
+
+    /** Returns the id as the client gave it. */
+    public String plainId() {
+        int mark = id.lastIndexOf(OWNER_MARK);
+        return mark < 0 ? id : id.substring(0, mark);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param number the number that its messages refer to; never reused for another queue
  * @param paused true if deliveries are stopped
+ * @param owner the user or application that made it; empty for none
  */
 public record StoredQueue(
         int number,
@@ -18,7 +19,19 @@ public record StoredQueue(
         QueueSettings settings,
         boolean paused,
         List<StoredGroup> groups,
-        List<QueueBinding> bindings) {
+        List<QueueBinding> bindings,
+        String owner) {
+
+    /** Creates a queue without an owner. */
+    public StoredQueue(
+            int number,
+            String name,
+            QueueSettings settings,
+            boolean paused,
+            List<StoredGroup> groups,
+            List<QueueBinding> bindings) {
+        this(number, name, settings, paused, groups, bindings, "");
+    }
 
     public StoredQueue {
         Objects.requireNonNull(name, "name");

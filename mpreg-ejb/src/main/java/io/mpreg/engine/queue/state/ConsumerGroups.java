@@ -127,7 +127,7 @@ public final class ConsumerGroups {
                             ? "it has "
                                     + there.size()
                                     + " already, so there can be no exclusive one"
-                            : "consumer '" + there.get(0).name.id() + "' is exclusive";
+                            : "consumer '" + there.get(0).name.plainId() + "' is exclusive";
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "no consumer" + who + " can attach to queue '" + queue + "': " + why,

@@ -232,6 +232,18 @@ final class FanOutRules {
         }
     }
 
+    /* An owner takes an ownerless name only to get the messages that wait under it. */
+    ConsumerName nameFor(ConsumerName given, String owner) {
+        boolean plain = given.plainId().equals(given.id());
+        ConsumerName owned = given.ownedBy(owner);
+        return plain
+                        && (owner.isEmpty()
+                                || (copies.away.of(owned).isEmpty()
+                                        && !copies.away.of(given).isEmpty()))
+                ? given
+                : owned;
+    }
+
     private void end(Copy.Personal copy, Event event) {
         copy.fanOut().forget(copy.addressee);
         copies.fire(copy, event);

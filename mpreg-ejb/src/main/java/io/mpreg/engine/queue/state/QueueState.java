@@ -5,6 +5,7 @@ import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.BrowsePosition;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -628,5 +629,10 @@ public final class QueueState {
         copies.unclaimed.forEach(measure);
         copies.away.all().forEach(measure);
         return counters.stats(step.now(), copies.depth(), inFlight.size(), oldest[0]);
+    }
+
+    /** Returns the name under which messages wait for a consumer. Each owner has its own ids. */
+    public ConsumerName nameFor(ConsumerName given, String owner) {
+        return fanOut.nameFor(given, owner);
     }
 }

@@ -53,6 +53,9 @@ final class QueueRecord {
                     .number(binding.weight())
                     .bits8(binding.enabled() ? 1 : 0);
         }
+        if (!queue.owner().isEmpty()) {
+            out.text(queue.owner());
+        }
         return out.toBytes();
     }
 
@@ -95,6 +98,7 @@ final class QueueRecord {
             int weight = (int) in.number();
             bindings.add(new QueueBinding(name, patterns, priority, weight, in.bits8() != 0));
         }
-        return new StoredQueue(number, name, settings, paused, groups, bindings);
+        return new StoredQueue(
+                number, name, settings, paused, groups, bindings, in.hasMore() ? in.text() : "");
     }
 }

@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc.await;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.EventDependency;
-import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.EventPlan;
@@ -62,8 +61,7 @@ final class EventMatcher {
 
     /** Returns the message without the data that the waiting caller may not see. */
     private UnifiedMessage view(UnifiedMessage message) {
-        Caller viewer = plan.viewer();
-        return viewer.mayLook() ? message : ControlView.of(message, viewer.principal());
+        return ControlView.of(message, plan.viewer());
     }
 
     /** Returns the event's whole value, before a field is selected. */

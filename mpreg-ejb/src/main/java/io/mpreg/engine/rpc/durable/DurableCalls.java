@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,7 +39,7 @@ public interface DurableCalls extends AutoCloseable {
                 }
 
                 @Override
-                public boolean cancel(String requestId) {
+                public boolean cancel(String requestId, Permissions by) {
                     return false;
                 }
 
@@ -71,7 +72,7 @@ public interface DurableCalls extends AutoCloseable {
     Optional<RpcResult> result(String requestId, ClientContext caller);
 
     /** Cancels a request; returns false if no open request has that id. */
-    boolean cancel(String requestId);
+    boolean cancel(String requestId, Permissions by);
 
     /** Stops running requests; open requests resume at the next start. */
     @Override

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.durable;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Consumer;
@@ -11,7 +12,10 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.run.OpenRequest;
@@ -25,6 +29,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.ResultForm;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -176,16 +181,44 @@ public final class QueuedCalls implements DurableCalls {
         PendingCall known = pendingCalls.putIfAbsent(call.requestId(), fresh);
         if (known != null) {
             requireSameDigest(call, known.call().digest());
+            requireOwner(call, known.call().caller().owner(), caller);
             return known;
         }
         Optional<String> storedDigest = results.digest(call.requestId());
         if (storedDigest.isPresent()) {
             pendingCalls.remove(call.requestId(), fresh);
             requireSameDigest(call, storedDigest.get());
+            requireOwner(call, results.owner(call.requestId()), caller);
             return ended(fresh);
         }
-        store(fresh);
+        if (fitsShare(fresh, caller.permissions().limits())) {
+            store(fresh);
+        }
         return fresh;
+    }
+
+    /* Counts a call for its user until it ends, or fails the call. */
+    private boolean fitsShare(PendingCall pending, UserLimits limits) {
+        if (!limits.apply()) {
+            return true;
+        }
+        try {
+            limits.acquire(UserLimits.Resource.DURABLE_CALLS, settings.maxCalls());
+        } catch (MpregLimitException e) {
+            pendingCalls.remove(pending.call().requestId(), pending);
+            pending.stored().completeExceptionally(e);
+            return false;
+        }
+        pending.stored()
+                .thenCompose(id -> pending.ended())
+                .whenComplete(
+                        (result, failure) -> limits.release(UserLimits.Resource.DURABLE_CALLS));
+        return true;
+    }
+
+    /* A repeated request gets the result of the first, so both must have one owner. */
+    private static void requireOwner(StoredCall call, String owner, ClientContext caller) {
+        CallRights.authorizeResult(caller.permissions(), call.requestId(), owner, List.of());
     }
 
     private static void requireSameDigest(StoredCall call, String digest) {
@@ -256,7 +289,7 @@ public final class QueuedCalls implements DurableCalls {
         if (consumer == null) {
             return Optional.empty();
         }
-        return results.find(requestId).map(payload -> read(payload, caller));
+        return results.find(requestId, caller.permissions()).map(payload -> read(payload, caller));
     }
 
     private static RpcResult read(Payload payload, ClientContext caller) {
@@ -264,7 +297,7 @@ public final class QueuedCalls implements DurableCalls {
     }
 
     @Override
-    public boolean cancel(String requestId) {
+    public boolean cancel(String requestId, Permissions by) {
         if (consumer == null) {
             return false;
         }
@@ -276,6 +309,7 @@ public final class QueuedCalls implements DurableCalls {
             }
             pending = pendingCalls.computeIfAbsent(requestId, id -> new PendingCall(waiting.get()));
         }
+        CallRights.authorizeCancel(by, pending.call().caller(), pending.call().request());
         if (pending.cancel("the request was cancelled")) {
             runner.storeCancelled(pending);
         }

@@ -6,6 +6,9 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.engine.gate.CallRights;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.rpc.spi.DurableSettings;
@@ -14,10 +17,12 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Deadlines;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +37,9 @@ final class ResultStore {
 
     private static final String DIGEST = "mpreg-digest";
     private static final String REQUEST = "mpreg-request";
+    private static final String OWNER = "mpreg-owner";
+    private static final String FUNCTIONS = "mpreg-functions";
+    private static final int MAX_FUNCTIONS_LENGTH = 1024;
     private static final long MAX_BYTES = 16 << 20;
 
     private final QueueClient queues;
@@ -43,7 +51,7 @@ final class ResultStore {
     private final MemoryAccount account;
     private long bytes;
 
-    private record IndexEntry(String digest, long since) {}
+    private record IndexEntry(String digest, String owner, String functions, long since) {}
 
     ResultStore(
             QueueClient queues,
@@ -71,18 +79,41 @@ final class ResultStore {
                 result -> {
                     Headers headers = result.headers();
                     headers.get(REQUEST)
-                            .ifPresent(
-                                    id ->
-                                            note(
-                                                    id,
-                                                    headers.get(DIGEST).orElse(""),
-                                                    result.timestamp().toEpochMilli()));
+                            .ifPresent(id -> note(id, headers, result.timestamp().toEpochMilli()));
                     return true;
                 });
     }
 
-    private synchronized void note(String requestId, String digest, long since) {
-        index.put(requestId, new IndexEntry(digest, since));
+    private synchronized void note(String requestId, Headers headers, long since) {
+        index.put(
+                requestId,
+                new IndexEntry(
+                        headers.get(DIGEST).orElse(""),
+                        headers.get(OWNER).orElse(""),
+                        headers.get(FUNCTIONS).orElse(""),
+                        since));
+    }
+
+    /** Returns the owner of a result; empty if it has none. */
+    synchronized String owner(String requestId) {
+        return Optional.ofNullable(index.get(requestId)).map(IndexEntry::owner).orElse("");
+    }
+
+    /** Finds a result for a reader, who must be allowed to see it. */
+    Optional<Payload> find(String requestId, Permissions reader) {
+        IndexEntry entry;
+        synchronized (this) {
+            entry = digest(requestId).isEmpty() ? null : index.get(requestId);
+        }
+        if (entry == null) {
+            return Optional.empty();
+        }
+        CallRights.authorizeResult(
+                reader,
+                requestId,
+                entry.owner,
+                entry.functions.isEmpty() ? List.of() : List.of(entry.functions.split(" ")));
+        return find(requestId);
     }
 
     /** Returns the request's digest if its result is stored. */
@@ -103,16 +134,31 @@ final class ResultStore {
     /** Stores a result; it is durable when the stage completes. */
     CompletionStage<SendReceipt> put(StoredCall call, Payload result) {
         String id = call.requestId();
+        String functions =
+                call.request().commands().stream()
+                        .map(Command::function)
+                        .distinct()
+                        .collect(Collectors.joining(" "));
+        Headers headers =
+                new Headers(
+                        Map.of(
+                                REQUEST,
+                                id,
+                                DIGEST,
+                                call.digest(),
+                                OWNER,
+                                call.caller().owner(),
+                                FUNCTIONS,
+                                functions.length() <= MAX_FUNCTIONS_LENGTH ? functions : ""));
         return queues.sendAsync(
                         QUEUE,
                         QueueMessage.of(result)
-                                .header(REQUEST, id)
-                                .header(DIGEST, call.digest())
+                                .headers(headers)
                                 .correlationId(call.correlationId()))
                 .thenApply(
                         receipt -> {
                             synchronized (this) {
-                                note(id, call.digest(), clock.millis());
+                                note(id, headers, clock.millis());
                                 cache(id, result);
                             }
                             return receipt;

@@ -2,7 +2,7 @@ package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.EventDependency;
-import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ public record EventPlan(
         int command,
         String commandName,
         EventDependency spec,
-        Caller viewer,
+        Permissions viewer,
         TopicPattern pattern,
         Optional<TopicPattern> entries,
         ValuePath field,

@@ -45,13 +45,15 @@ final class EventPlanner {
             }
             default -> topics = event.pattern();
         }
+        TopicPattern awaited = pattern(where, topics);
+        caller.permissions().authorizeSubscription(awaited);
         return new EventPlan(
                 index,
                 command,
                 name,
                 event,
-                caller.caller(),
-                pattern(where, topics),
+                caller.permissions(),
+                awaited,
                 entries,
                 path(where + ".field", event.field()),
                 event.conditions().stream()

@@ -45,16 +45,18 @@ final class IdempotencyWindow {
 
     Claim claim(Invocation invocation) {
         byte[] digest = digest(invocation);
+        // Users choose request ids, and must not get the results of each other.
+        String key = invocation.principal() + '\n' + invocation.key();
         synchronized (this) {
             expire();
-            Entry known = entries.get(invocation.key());
+            Entry known = entries.get(key);
             if (known != null && MessageDigest.isEqual(known.digest, digest)) {
-                return new Claim(invocation.key(), false, known.end);
+                return new Claim(key, false, known.end);
             }
             Entry fresh = new Entry(digest, clock.nanos(), new CompletableFuture<>());
-            drop(invocation.key());
-            entries.put(invocation.key(), fresh);
-            return new Claim(invocation.key(), true, fresh.end);
+            drop(key);
+            entries.put(key, fresh);
+            return new Claim(key, true, fresh.end);
         }
     }
 

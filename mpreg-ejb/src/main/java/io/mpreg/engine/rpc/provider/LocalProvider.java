@@ -205,4 +205,9 @@ final class LocalProvider implements Provider {
     FunctionFailureLog failures() {
         return failures;
     }
+
+    @Override
+    public String ownerName() {
+        return owner.caller().owner();
+    }
 }

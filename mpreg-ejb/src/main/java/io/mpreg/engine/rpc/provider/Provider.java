@@ -17,6 +17,9 @@ public interface Provider extends Interest {
 
     FunctionOffer offer();
 
+    /** Returns the owner, as {@code Caller.owner()} names it; empty for none. */
+    String ownerName();
+
     /** Returns the node on which the function runs. */
     String node();
 

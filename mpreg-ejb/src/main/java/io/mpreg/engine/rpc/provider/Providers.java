@@ -5,7 +5,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.concurrent.Gatherer;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.name.Version;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node's providers, each registered in the router under its function's name.
@@ -31,6 +34,9 @@ public final class Providers {
             new Gatherer<>(FunctionRun.Successors::new, gathered -> {});
     private final Map<String, Pairing> idsByName = new HashMap<>();
     private final Map<String, Pairing> namesById = new HashMap<>();
+
+    /** The number of providers by function and owner. */
+    private final Map<String, Map<String, Integer>> owners = new HashMap<>();
 
     public Providers(Router router) {
         this.router = router;
@@ -51,16 +57,52 @@ public final class Providers {
      *     is registered with another id, or its id with another name
      */
     public void add(Provider provider) {
+        add(provider, null);
+    }
+
+    /**
+     * Registers a provider for a caller, who may not join the providers of another owner.
+     *
+     * @param by null if the registration needs no check
+     */
+    public void add(Provider provider, @Nullable Permissions by) {
         FunctionOffer offer = provider.offer();
         synchronized (this) {
+            if (by != null) {
+                checkOwner(offer.name(), by);
+            }
             checkPair(idsByName, offer.name(), offer.functionId(), "name", "id");
             checkPair(namesById, offer.functionId(), offer.name(), "id", "name");
             idsByName.computeIfAbsent(offer.name(), name -> new Pairing(offer.functionId()))
                     .count++;
             namesById.computeIfAbsent(offer.functionId(), id -> new Pairing(offer.name())).count++;
             byId.put(provider.id(), provider);
+            owners.computeIfAbsent(offer.name(), name -> new HashMap<>())
+                    .merge(provider.ownerName(), 1, Integer::sum);
         }
         router.add(offer.pattern(), provider);
+    }
+
+    private void checkOwner(String function, Permissions by) {
+        Map<String, Integer> present = owners.getOrDefault(function, Map.of());
+        if (!present.isEmpty()
+                && present.keySet().stream().noneMatch(by::owns)
+                && !by.mayShareFunction(function)) {
+            throw by.deny(
+                    Action.REGISTER,
+                    function,
+                    "somebody else provides it; choose another name, or get a rule that allows administer on it");
+        }
+    }
+
+    private void disown(Provider provider) {
+        owners.computeIfPresent(
+                provider.offer().name(),
+                (name, counts) -> {
+                    counts.computeIfPresent(
+                            provider.ownerName(), (owner, count) -> count == 1 ? null : count - 1);
+                    return counts.isEmpty() ? null : counts;
+                });
     }
 
     private static void checkPair(
@@ -93,6 +135,7 @@ public final class Providers {
                 return false;
             }
 
+            disown(provider);
             unpair(idsByName, offer.name());
             unpair(namesById, offer.functionId());
             return true;

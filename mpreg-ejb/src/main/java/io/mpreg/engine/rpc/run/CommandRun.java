@@ -215,7 +215,7 @@ final class CommandRun implements Attempt.Listener {
             services.host().router().measured(TrafficClass.RPC, ran / NANOS_PER_MILLI);
         }
         if (owner.request.progress()) {
-            services.recent().ended(progress(endedAt));
+            services.recent().ended(progress(endedAt), owner.caller.caller().owner());
         }
         owner.events.commandEnded(this, end);
         owner.commandEnded(this, end);

@@ -10,7 +10,10 @@ import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -145,7 +148,10 @@ public final class OpenRequests {
                     limit);
         }
         String id = execution.identity().requestId();
+        UserLimits limits = execution.caller.permissions().limits();
+        limits.acquire(UserLimits.Resource.OPEN_CALLS, limit);
         if (open.putIfAbsent(id, execution) != null) {
+            limits.release(UserLimits.Resource.OPEN_CALLS);
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "a request with the id '" + id + "' is open",
@@ -154,14 +160,17 @@ public final class OpenRequests {
     }
 
     private void ended(OpenRequest execution) {
-        open.remove(execution.identity().requestId(), execution);
+        if (open.remove(execution.identity().requestId(), execution)) {
+            execution.caller.permissions().limits().release(UserLimits.Resource.OPEN_CALLS);
+        }
     }
 
-    public boolean cancel(String requestId) {
+    public boolean cancel(String requestId, Permissions by) {
         OpenRequest execution = open.get(requestId);
         if (execution == null) {
             return false;
         }
+        CallRights.authorizeCancel(by, execution.caller.caller(), execution.request);
         execution.cancel("the request was cancelled");
         return true;
     }
@@ -198,32 +207,42 @@ public final class OpenRequests {
     }
 
     /** Returns a snapshot of each running command. */
-    public List<CommandProgress> active() {
+    public List<CommandProgress> active(Permissions reader) {
         long now = services.clock().nanos();
         return open.values().stream()
-                .flatMap(request -> request.commands().stream())
+                .flatMap(
+                        request ->
+                                request.commands().stream()
+                                        .filter(run -> sees(reader, request, run)))
                 .filter(CommandRun::isRunning)
                 .map(run -> run.progress(now))
                 .toList();
     }
 
     /** Returns the progress of a command that is running or ended recently. */
-    public Optional<CommandProgress> progress(String commandId) {
+    public Optional<CommandProgress> progress(String commandId, Permissions reader) {
         int colon = commandId.lastIndexOf(':');
         OpenRequest request = colon < 0 ? null : open.get(commandId.substring(0, colon));
         if (request != null) {
             String name = commandId.substring(colon + 1);
             for (CommandRun run : request.commands()) {
-                if (run.plan().name().equals(name) && (run.isRunning() || run.isEnded())) {
+                if (run.plan().name().equals(name)
+                        && sees(reader, request, run)
+                        && (run.isRunning() || run.isEnded())) {
                     return Optional.of(run.progress(services.clock().nanos()));
                 }
             }
         }
-        return services.recent().of(commandId);
+        return services.recent().of(commandId, reader);
     }
 
     /** Returns the statistics of each function, highest total time first. */
     public List<FunctionReport> analytics() {
         return services.meters().report();
+    }
+
+    private static boolean sees(Permissions reader, OpenRequest request, CommandRun run) {
+        return reader.seesCall(
+                request.caller.caller().owner(), run.plan().requirements().function());
     }
 }

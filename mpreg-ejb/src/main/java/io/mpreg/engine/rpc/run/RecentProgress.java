@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.rpc.CommandProgress;
+import io.mpreg.engine.gate.Permissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,18 +16,22 @@ final class RecentProgress {
 
     static final int MAX_COMMANDS = 1000;
 
-    private final LinkedHashMap<String, CommandProgress> ended = new LinkedHashMap<>();
+    private record Owned(CommandProgress progress, String owner) {}
 
-    synchronized void ended(CommandProgress progress) {
+    private final LinkedHashMap<String, Owned> ended = new LinkedHashMap<>();
+
+    synchronized void ended(CommandProgress progress, String owner) {
         ended.remove(progress.commandId());
-        ended.put(progress.commandId(), progress);
+        ended.put(progress.commandId(), new Owned(progress, owner));
         if (ended.size() > MAX_COMMANDS) {
-            Map.Entry<String, CommandProgress> oldest = ended.entrySet().iterator().next();
+            Map.Entry<String, Owned> oldest = ended.entrySet().iterator().next();
             ended.remove(oldest.getKey());
         }
     }
 
-    synchronized Optional<CommandProgress> of(String commandId) {
-        return Optional.ofNullable(ended.get(commandId));
+    synchronized Optional<CommandProgress> of(String commandId, Permissions reader) {
+        return Optional.ofNullable(ended.get(commandId))
+                .filter(known -> reader.seesCall(known.owner, known.progress.function()))
+                .map(Owned::progress);
     }
 }

@@ -10,6 +10,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.rpc.durable.DurableCalls;
@@ -220,7 +221,7 @@ public final class TopicTriggers {
     /** Returns the group name, which route explanations show. */
     private static String name(FunctionOffer offer) {
         String name = offer.name();
-        return "function "
+        return Permissions.FUNCTION_GROUP
                 + (name.length() <= MAX_NAME_LENGTH
                         ? name
                         : name.substring(0, MAX_NAME_LENGTH) + "#" + name.hashCode());

@@ -1,10 +1,7 @@
 package io.mpreg.engine.session.admin;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.gate.RoleNames;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -19,7 +16,7 @@ public final class BreakerOperations {
 
     private static final int DEFAULT_LIMIT = 1000;
 
-    private enum Action {
+    private enum Change {
         OPEN,
         RESET
     }
@@ -32,8 +29,7 @@ public final class BreakerOperations {
     }
 
     private static void breakers(SessionCore session, RequestFields fields, PendingReply answer) {
-        Caller caller = session.caller();
-        requireRole(caller, caller.mayLook(), RoleNames.VIEWER);
+
         List<Map<String, Object>> shown =
                 session.host().sessions().stream()
                         .limit(fields.integer("limit", DEFAULT_LIMIT, 1))
@@ -60,25 +56,34 @@ public final class BreakerOperations {
     }
 
     private static void breaker(SessionCore session, RequestFields fields, PendingReply answer) {
-        Caller caller = session.caller();
-        requireRole(caller, caller.mayOperate(), RoleNames.OPERATOR);
+
         String id = fields.text("session");
-        Action action = fields.choice("action", Action.class, Action.RESET);
+        Change action = fields.choice("action", Change.class, Change.RESET);
         SessionCore concerned =
                 session.host().sessions().stream()
                         .filter(open -> open.id().equals(id))
                         .findFirst()
                         .orElseThrow(() -> MpregRequestException.notFound("session", id));
-        concerned.forceBreaker(action == Action.OPEN);
+        String operator = holder(session);
+        if (session.isSuspendedByOtherThan(operator)
+                || (holder(concerned).equals(operator)
+                        && concerned.isSuspendedByOtherThan(operator))) {
+            throw session.permissions()
+                    .deny(
+                            Action.TRANSPORT,
+                            "transport.breaker",
+                            "another operator has opened its breaker, so another must reset it");
+        }
+        if (action == Change.OPEN) {
+            concerned.openBreaker(operator);
+        } else {
+            concerned.resetBreaker();
+        }
         answer.ok("session", id, "breaker", concerned.health().breaker().mode().name());
     }
 
-    private static void requireRole(Caller caller, boolean admitted, String role) {
-        if (!admitted) {
-            throw MpregException.of(
-                    ErrorCode.FORBIDDEN,
-                    "user '" + caller.principal() + "' needs role " + role + " for this",
-                    Map.of("role", role));
-        }
+    /* Without users, a session stands for itself. */
+    private static String holder(SessionCore session) {
+        return session.caller().principal().isEmpty() ? session.id() : session.caller().owner();
     }
 }

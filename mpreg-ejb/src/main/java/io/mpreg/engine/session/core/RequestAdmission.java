@@ -52,11 +52,21 @@ public final class RequestAdmission {
         if (rule != BreakerRule.IF_ALLOWED) {
             answer.excludeFromBreaker();
         }
-        MpregException refusal = refusal(rule);
+        MpregException refusal = rule == BreakerRule.IF_ALLOWED ? overRate() : null;
+        refusal = refusal == null ? refusal(rule) : refusal;
         if (refusal != null) {
             answer.refuse(refusal);
         }
         return refusal == null;
+    }
+
+    private @Nullable MpregException overRate() {
+        try {
+            session.permissions().limits().charge(1);
+            return null;
+        } catch (MpregLimitException e) {
+            return e;
+        }
     }
 
     /**

@@ -5,7 +5,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
+import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -21,6 +23,8 @@ import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.ws.CloseCode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +46,8 @@ public final class SessionCore {
 
     private final SessionHost host;
     private final String id;
+    private final long openedAt;
+    private final Suspension suspension;
     private final Caller caller;
     private final SessionClient client;
     private final PrincipalHeader principalHeader;
@@ -75,6 +82,8 @@ public final class SessionCore {
             Runnable unregister) {
         this.host = host;
         this.id = "s-" + host.ulids().next();
+        this.openedAt = host.platform().clock().millis();
+        this.suspension = new Suspension(host.settings().outbox(), () -> closeIfOverflowed(false));
         this.caller = caller;
         this.client = client;
         this.principalHeader = new PrincipalHeader(caller);
@@ -117,6 +126,14 @@ public final class SessionCore {
 
     public Caller caller() {
         return caller;
+    }
+
+    public Permissions permissions() {
+        return client.permissions();
+    }
+
+    public Instant openedAt() {
+        return Instant.ofEpochMilli(openedAt);
     }
 
     public LinkHealth health() {
@@ -227,6 +244,14 @@ public final class SessionCore {
 
     /** Sends a message, or ends the session if the outbox is full. */
     public void send(Outgoing message, boolean urgent) {
+        if (!urgent && suspension.isActive()) {
+            suspension.hold(message.size(), () -> sendNow(message, false));
+        } else {
+            sendNow(message, urgent);
+        }
+    }
+
+    private void sendNow(Outgoing message, boolean urgent) {
         try {
             closeIfOverflowed(host.cork().offer(outbox, message, urgent));
         } catch (RuntimeException | Error e) {
@@ -246,6 +271,18 @@ public final class SessionCore {
 
     /** Sends publications to a subscription. The first {@code replayed} come from the backlog. */
     public void push(Recipient to, IntFunction<UnifiedMessage> messages, int count, int replayed) {
+        if (suspension.isActive()) {
+            List<UnifiedMessage> kept = IntStream.range(0, count).mapToObj(messages).toList();
+            suspension.hold(
+                    kept.stream().mapToLong(message -> message.payload().weight()).sum(),
+                    () -> pushNow(to, kept::get, count, replayed));
+        } else {
+            pushNow(to, messages, count, replayed);
+        }
+    }
+
+    private void pushNow(
+            Recipient to, IntFunction<UnifiedMessage> messages, int count, int replayed) {
         try {
             closeIfOverflowed(outbox.hold(to, messages, count, replayed));
             host.cork().flush(outbox);
@@ -313,13 +350,26 @@ public final class SessionCore {
         }
     }
 
-    /** Opens the breaker, so that requests are refused, or resets it. */
-    public void forceBreaker(boolean opened) {
-        if (opened) {
-            health().breaker().forceOpen();
-        } else {
-            health().breaker().reset();
-        }
+    /** Opens the breaker on an operator's word, so that requests are refused and pushes wait. */
+    public void openBreaker(String operator) {
+        health().breaker().forceOpen();
+        suspension.begin(operator);
+        recordBreaker();
+    }
+
+    /** Closes the breaker, and sends the pushes that have waited. */
+    public void resetBreaker() {
+        health().breaker().reset();
+        suspension.end();
+        recordBreaker();
+    }
+
+    /** Returns whether another operator than the given one keeps the breaker open. */
+    public boolean isSuspendedByOtherThan(String operator) {
+        return suspension.isByOtherThan(operator);
+    }
+
+    private void recordBreaker() {
         recordEvent("transport.breaker", Map.of("breaker", health().breaker().mode().name()));
     }
 
@@ -389,6 +439,7 @@ public final class SessionCore {
         heartbeat.stop();
         recordEvent("transport.closed", Map.of("reason", RequestFields.shortened(reason)));
         host.sessions().remove(this);
+        permissions().limits().release(UserLimits.Resource.SESSIONS);
         return true;
     }
 

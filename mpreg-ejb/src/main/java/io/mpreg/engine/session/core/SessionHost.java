@@ -15,6 +15,7 @@ import io.mpreg.engine.transport.TransportCounts;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * The services and state that all sessions of a node share.
@@ -38,6 +39,7 @@ public final class SessionHost {
     private final LinkHealth health;
     private final CorrelationTracker<Long> tracker;
     private final AtomicLong invocations = new AtomicLong();
+    private volatile Consumer<String> onUserEnded = user -> {};
 
     public SessionHost(
             SessionSettings settings,
@@ -123,5 +125,14 @@ public final class SessionHost {
     /** Returns the combined health of all sessions. */
     public LinkHealth health() {
         return health;
+    }
+
+    public void onUserEnded(Consumer<String> action) {
+        onUserEnded = action;
+    }
+
+    /** Announces that an operator ends all sessions of a user. */
+    public void userEnded(String user) {
+        onUserEnded.accept(user);
     }
 }

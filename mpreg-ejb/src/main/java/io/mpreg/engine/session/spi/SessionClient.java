@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
@@ -18,6 +19,9 @@ import java.util.Set;
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public interface SessionClient extends MpregClient {
+
+    /** Returns the permissions under which this client acts. */
+    Permissions permissions();
 
     /** Returns a burst, which groups consecutive publications of this session. */
     Burst burst();

@@ -137,6 +137,7 @@ public final class TopicOperations {
                         fields.choice(
                                 "onSlow", SlowConsumerPolicy.class, SlowConsumerPolicy.DROP_OLDEST),
                         fields.optionalText("keyHeader"));
+        spec.group().ifPresent(session.permissions()::authorizeChosenGroup);
         session.admission().checkRegistrationLimit("subscriptions", feeds, id);
         Subscription subscription = topics.subscribe(spec, Payload.class, feed);
         SubscriptionFeed before = feeds.put(id, feed);

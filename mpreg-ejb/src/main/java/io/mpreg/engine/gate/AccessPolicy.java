@@ -1,0 +1,92 @@
+package io.mpreg.engine.gate;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.mpreg.engine.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Compiles the settings into the permissions of callers.
+ *
+ * <p><b>Bounds.</b> Grants and accounts are held weakly, so they last as long as a client uses
+ * them.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class AccessPolicy {
+    /** The parts of a caller that rules can see. */
+    private record Identity(
+            String application, String principal, Set<String> roles, Caller.Origin origin) {}
+
+    private final AccessSettings settings;
+    private final Clock clock;
+    private final Denials denials;
+    private final Cache<Grant.Terms, Grant> grants = weak();
+    private final Cache<Identity, Grant[]> compiled = weak();
+    private final Cache<String, UserAccount> accounts = weak();
+
+    AccessPolicy(AccessSettings settings, Clock clock) {
+        this.settings = settings;
+        this.clock = clock;
+        this.denials = new Denials(clock);
+    }
+
+    private static <K, V> Cache<K, V> weak() {
+        return Caffeine.newBuilder().executor(Runnable::run).weakValues().build();
+    }
+
+    AccessSettings settings() {
+        return settings;
+    }
+
+    Denials denials() {
+        return denials;
+    }
+
+    Permissions permissions(Caller caller) {
+        boolean remote = caller.origin() == Caller.Origin.REMOTE;
+        boolean named = !caller.principal().isEmpty();
+        boolean page = (remote || named) && settings.page().includes(caller);
+        Identity identity =
+                new Identity(
+                        remote ? "" : caller.application(),
+                        caller.principal(),
+                        caller.roles(),
+                        caller.origin());
+        UserAccount account =
+                named || page
+                        ? accounts.get(
+                                named ? caller.owner() : withoutPort(caller.application()),
+                                key ->
+                                        new UserAccount(
+                                                new TokenBucket(settings.page().userRate(), clock)))
+                        : null;
+        TokenBucket rate = page && remote ? new TokenBucket(settings.page().rate(), clock) : null;
+        return new Permissions(
+                this,
+                caller,
+                compiled.get(identity, key -> compile(caller, page)),
+                new UserLimits(this, caller, account, rate));
+    }
+
+    /* Anonymous pages at one address count as one user. */
+    private static String withoutPort(String connection) {
+        return connection.replaceFirst(":\\d+$", "");
+    }
+
+    private Grant[] compile(Caller caller, boolean page) {
+        List<PermissionRule> rules =
+                caller.origin() == Caller.Origin.NODE
+                        ? List.of()
+                        : settings.rules().stream().filter(rule -> rule.appliesTo(caller)).toList();
+        return Arrays.stream(Action.values())
+                .map(
+                        action ->
+                                grants.get(
+                                        Grant.Terms.of(settings, rules, caller, page, action),
+                                        Grant::new))
+                .toArray(Grant[]::new);
+    }
+}

@@ -1,0 +1,66 @@
+package io.mpreg.engine.gate;
+
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import java.util.List;
+
+/** The permissions that a whole request needs: those for the function of each of its commands. */
+public final class CallRights {
+    private CallRights() {}
+
+    /**
+     * Checks a request before any command runs.
+     *
+     * @param stored whether the request is durable
+     */
+    public static void authorizeCall(Permissions caller, RpcRequest request, boolean stored) {
+        if (caller.isUnrestricted()) {
+            return;
+        }
+        List<Command> commands = request.commands();
+        for (int i = 0; i < commands.size(); i++) {
+            String function = commands.get(i).function();
+            caller.authorize(Action.CALL, function);
+            if (stored && caller.isPage()) {
+                throw caller.deny(Action.CALL, function, "a public page makes no durable calls");
+            }
+        }
+        // The session has charged the request itself.
+        caller.limits().charge(commands.size() - 1);
+    }
+
+    /** Checks the cancellation of a request. */
+    public static void authorizeCancel(Permissions caller, Caller maker, RpcRequest request) {
+        for (Command command : request.commands()) {
+            String function = command.function();
+            if (maker.equals(caller.caller())) {
+                caller.authorizeUnlessDenied(Action.CANCEL, function);
+            } else {
+                caller.authorizeOwned(
+                        Action.CANCEL,
+                        function,
+                        maker.owner(),
+                        caller.allows(Action.CALL, function));
+            }
+        }
+    }
+
+    /**
+     * Checks the reading of a stored result.
+     *
+     * @param functions the called functions; empty if they were not recorded
+     */
+    public static void authorizeResult(
+            Permissions caller, String requestId, String owner, List<String> functions) {
+        boolean allowed =
+                functions.isEmpty()
+                        ? caller.owns(owner) || caller.overseesAllCalls()
+                        : functions.stream().allMatch(function -> caller.seesCall(owner, function));
+        if (!allowed) {
+            throw caller.deny(
+                    Action.CALL,
+                    requestId,
+                    "this request belongs to somebody else, or calls a forbidden function");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.mpreg.engine.gate;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.queue.TopicQueues;
+import io.mpreg.api.rpc.Cacheability;
+import io.mpreg.engine.topic.Escape;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.json.Json;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Traces copied data to the queue, region, function or topic that they come from, so that a copy
+ * needs the same right as its source.
+ */
+public final class DataSources {
+    private static final String TOPIC_QUEUES = TopicQueues.name("");
+    private static final Set<String> UNPARSED = Set.of("payload", "value", "values", "result");
+
+    private DataSources() {}
+
+    /** Returns whether a caller may read the payload of an event below {@code mpreg.}. */
+    public static boolean readsEvent(
+            Permissions reader, TopicName topic, Headers headers, Payload payload) {
+        String name = topic.value();
+        if (!reader.allows(Action.SUBSCRIBE, name)) {
+            return false;
+        }
+        String user = reader.caller().principal();
+        boolean own = !user.isEmpty() && user.equals(headers.values().get(Headers.PRINCIPAL));
+        if (name.startsWith("mpreg.queue.")) {
+            return own || readsSource(reader, Action.BROWSE, payload, "queue");
+        }
+        if (name.startsWith("mpreg.cache.")) {
+            return readsSource(reader, Action.CACHE_READ, payload, "region");
+        }
+        if (name.startsWith("mpreg.rpc.")) {
+            if (reader.overseesAllCalls() || (own && reader.grant(Action.CALL).isTotal())) {
+                return true;
+            }
+            return (own || reader.oversees())
+                    && field(payload, "function").map(reader::seesFunction).orElse(own);
+        }
+        return own || reader.oversees();
+    }
+
+    /** Returns whether a caller may see an event of a timeline. */
+    public static boolean readsEvent(Permissions reader, MonitorEvent event) {
+        String queue = event.details().get("queue");
+        String function = event.details().get("function");
+        return switch (event.system()) {
+            case QUEUE -> queue == null || reader.allows(Action.BROWSE, queue);
+            case RPC -> function == null || reader.seesFunction(function);
+            case CACHE -> reader.allows(Action.CACHE_READ, event.trackingId().split(":", 2)[0]);
+            case PUBSUB ->
+                    event.topic().map(topic -> reader.allows(Action.SUBSCRIBE, topic)).orElse(true);
+            default -> reader.oversees();
+        };
+    }
+
+    private static boolean readsSource(
+            Permissions reader, Action action, Payload payload, String field) {
+        return (reader.oversees() || reader.grant(action).source() == Grant.Source.RULES)
+                && field(payload, field).filter(name -> reader.reads(action, name)).isPresent();
+    }
+
+    private static Optional<String> field(Payload payload, String name) {
+        return payload.isJson()
+                        && Json.parse(payload.bytes(), UNPARSED) instanceof Map<?, ?> body
+                        && body.get(name) instanceof String text
+                ? Optional.of(text)
+                : Optional.empty();
+    }
+
+    static boolean readsContents(Permissions reader, Action action, String name) {
+        if (action == Action.CACHE_READ) {
+            return !name.equals(Cacheability.REGION) || reader.overseesAllCalls();
+        }
+        if (name.startsWith(TopicName.CONTROL_PREFIX)) {
+            return reader.overseesAllCalls();
+        }
+        return !name.startsWith(TOPIC_QUEUES)
+                || pattern(name).map(reader.grant(Action.SUBSCRIBE)::covers).orElse(true);
+    }
+
+    /* Returns the pattern that a queue of subscribeToTopicPattern collects. */
+    private static Optional<TopicPattern> pattern(String queue) {
+        try {
+            return Optional.of(
+                    TopicPattern.of(Escape.text(queue.substring(TOPIC_QUEUES.length()))));
+        } catch (MpregRequestException onlyASimilarName) {
+            return Optional.empty();
+        }
+    }
+}

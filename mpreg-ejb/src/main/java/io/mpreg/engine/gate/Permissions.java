@@ -1,0 +1,269 @@
+package io.mpreg.engine.gate;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The gate as one client sees it: every decision about that client is made here.
+ *
+ * <p><b>Failure.</b> The {@code authorize} methods record a denial and throw {@link
+ * ErrorCode#FORBIDDEN}. The predicates record nothing.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Permissions {
+    /** The name on which {@link Action#MONITOR} shows the calls and events of other users. */
+    public static final String OTHERS = "monitor.others";
+
+    /** The prefix of the subscriber groups through which topics call functions. */
+    public static final String FUNCTION_GROUP = "function ";
+
+    private static final int MAX_SHOWN_LENGTH = 1024;
+
+    private final AccessPolicy policy;
+    private final Caller caller;
+    private final Grant[] grants;
+    private final UserLimits limits;
+    private final boolean unrestricted;
+
+    Permissions(AccessPolicy policy, Caller caller, Grant[] grants, UserLimits limits) {
+        this.policy = policy;
+        this.caller = caller;
+        this.grants = grants;
+        this.limits = limits;
+        boolean total = true;
+        for (Grant grant : grants) {
+            total &= grant.isTotal();
+        }
+        this.unrestricted = total;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    public UserLimits limits() {
+        return limits;
+    }
+
+    public AccessSettings settings() {
+        return policy.settings();
+    }
+
+    /** Returns whether every action is allowed on every name. */
+    public boolean isUnrestricted() {
+        return unrestricted;
+    }
+
+    /** Returns whether the caller is a member of the profile for public pages. */
+    public boolean isPage() {
+        return grant(Action.CALL).source() == Grant.Source.PROFILE;
+    }
+
+    /** Returns whether an action is allowed on a topic or name. */
+    public boolean allows(Action action, String name) {
+        return unrestricted || grant(action).allows(name);
+    }
+
+    /** Returns whether the caller may know of a queue. */
+    public boolean seesQueue(String queue) {
+        return allows(Action.BROWSE, queue) || usesQueue(queue) || allows(Action.ADMINISTER, queue);
+    }
+
+    /** Returns whether the caller may send to a queue or consume from it. */
+    public boolean usesQueue(String queue) {
+        return allows(Action.SEND, queue) || allows(Action.CONSUME, queue);
+    }
+
+    /** Returns whether the caller may know of a region. */
+    public boolean seesRegion(String region) {
+        return allows(Action.CACHE_READ, region)
+                || allows(Action.CACHE_WRITE, region)
+                || allows(Action.ADMINISTER, region);
+    }
+
+    /**
+     * Returns whether the caller may know of a function. A viewer knows of those that no rule
+     * hides.
+     */
+    public boolean seesFunction(String function) {
+        Grant call = grant(Action.CALL);
+        return call.allows(function)
+                || (oversees() && call.source() == Grant.Source.ROLE && !call.denies(function));
+    }
+
+    /** Returns whether the caller may see the calls and events of other users. */
+    public boolean oversees() {
+        return allows(Action.MONITOR, OTHERS);
+    }
+
+    /** Returns whether the caller may see all calls of all users, with arguments and results. */
+    public boolean overseesAllCalls() {
+        return oversees() && (grant(Action.CALL).isTotal() || grant(Action.CALL).isDefault());
+    }
+
+    /** Returns whether a thing is the caller's, or has no owner and so is open to all clients. */
+    public boolean owns(String owner) {
+        return owner.isEmpty() ? !isPage() : owner.equals(caller.owner());
+    }
+
+    /** Returns whether the caller may see the progress and the result of a call. */
+    public boolean seesCall(String owner, String function) {
+        return (owns(owner) || oversees()) && seesFunction(function);
+    }
+
+    /** Returns whether the caller may provide a function that another owner provides. */
+    public boolean mayShareFunction(String function) {
+        return allows(Action.ADMINISTER, function)
+                && (caller.principal().isEmpty()
+                        || caller.hasRole(RoleNames.ADMIN)
+                        || grant(Action.ADMINISTER).source() == Grant.Source.RULES);
+    }
+
+    /** Checks an action on a topic or name. */
+    public void authorize(Action action, String name) {
+        if (!allows(action, name)) {
+            throw refusal(action, name, grant(action).denyingRule(name));
+        }
+    }
+
+    /**
+     * Checks that one allowed pattern covers a subscription's pattern, and that no denied one
+     * overlaps it.
+     */
+    public void authorizeSubscription(TopicPattern pattern) {
+        Grant grant = grant(Action.SUBSCRIBE);
+        if (!grant.covers(pattern)) {
+            throw refusal(Action.SUBSCRIBE, pattern.value(), grant.denyingRule(pattern));
+        }
+    }
+
+    /**
+     * Checks that the caller may join a group of subscribers, which takes messages from the other
+     * members.
+     */
+    public void authorizeGroup(String group) {
+        if (grant(Action.CONSUME).isEmpty()
+                && grant(Action.SUBSCRIBE).source() != Grant.Source.RULES) {
+            throw deny(
+                    Action.SUBSCRIBE,
+                    group,
+                    "viewers and public pages join no groups; subscribe without one");
+        }
+    }
+
+    /** Checks that a group named by a client does not take the messages of a function. */
+    public void authorizeChosenGroup(String group) {
+        if (group.startsWith(FUNCTION_GROUP)
+                && !mayShareFunction(group.substring(FUNCTION_GROUP.length()))) {
+            throw deny(
+                    Action.SUBSCRIBE,
+                    group,
+                    "this group belongs to a function; choose another name");
+        }
+    }
+
+    /** Checks only that no rule denies an action. */
+    public void authorizeUnlessDenied(Action action, String name) {
+        if (!unrestricted && grant(action).denies(name)) {
+            authorize(action, name);
+        }
+    }
+
+    /**
+     * Checks an action that an owner needs no right for, unless a rule denies it.
+     *
+     * @param uses whether the caller may work with the thing at all
+     */
+    public void authorizeOwned(Action action, String name, String owner, boolean uses) {
+        if (uses && owns(owner)) {
+            authorizeUnlessDenied(action, name);
+        } else if (uses && grant(action).isDefault() && !allows(action, name)) {
+            String role = RoleDefaults.leastRole(action);
+            throw deny(
+                    action,
+                    name,
+                    "it belongs to somebody else; this needs the role " + role + " or a rule",
+                    Map.of("role", role));
+        } else {
+            authorize(action, name);
+        }
+    }
+
+    /** Checks that the caller may read the messages of a queue or the entries of a region. */
+    public void authorizeRead(Action action, String name) {
+        authorize(action, name);
+        if (!reads(action, name)) {
+            throw deny(
+                    action,
+                    name,
+                    "it holds calls of other users, or topics that the caller may not subscribe to");
+        }
+    }
+
+    /**
+     * Returns whether the caller may read a queue or region, and also the source of its contents.
+     */
+    public boolean reads(Action action, String name) {
+        return unrestricted
+                || (allows(action, name) && DataSources.readsContents(this, action, name));
+    }
+
+    /** Records a denial and returns its error. */
+    public MpregException deny(Action action, String name, String reason) {
+        return deny(action, name, reason, Map.of());
+    }
+
+    private MpregException deny(
+            Action action, String name, String reason, Map<String, String> more) {
+        String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN_LENGTH));
+        String message =
+                caller.label() + " is denied " + action.word() + " on '" + shown + "': " + reason;
+        policy.denials()
+                .record(
+                        new Denials.Denial(
+                                caller.principal(),
+                                caller.application(),
+                                action.word(),
+                                shown,
+                                message));
+        Map<String, String> details = new HashMap<>(more);
+        details.put("action", action.word());
+        details.put("name", shown);
+        return MpregException.of(ErrorCode.FORBIDDEN, message, details);
+    }
+
+    private MpregException refusal(Action action, String name, Optional<String> rule) {
+        if (rule.isPresent()) {
+            return deny(
+                    action,
+                    name,
+                    "the rule '" + rule.get() + "' forbids it",
+                    Map.of("rule", rule.get()));
+        }
+        String role = RoleDefaults.leastRole(action);
+        return switch (grant(action).source()) {
+            case ROLE ->
+                    deny(
+                            action,
+                            name,
+                            "this needs the role " + role + " or a rule",
+                            Map.of("role", role));
+            case RULES ->
+                    deny(
+                            action,
+                            name,
+                            "no rule that allows it covers this name (mpreg.security.rule.*)");
+            case PROFILE -> deny(action, name, "the profile public-page does not list it");
+        };
+    }
+
+    @SuppressWarnings("EnumOrdinal") // indexes an array in memory
+    Grant grant(Action action) {
+        return grants[action.ordinal()];
+    }
+}

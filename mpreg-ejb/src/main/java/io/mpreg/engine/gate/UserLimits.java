@@ -1,0 +1,129 @@
+package io.mpreg.engine.gate;
+
+import io.mpreg.api.MpregLimitException;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's rates, and its user's share of the node's limits. Applications without a user, and
+ * ordinary clients of an open node, have neither.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+@SuppressWarnings("EnumOrdinal") // indexes an array in memory
+public final class UserLimits {
+    /** The things of which a user may hold only a share. */
+    public enum Resource {
+        SESSIONS,
+        SUBSCRIPTIONS,
+        OPEN_CALLS,
+        DURABLE_CALLS,
+        QUEUES,
+        REGIONS
+    }
+
+    private final AccessPolicy policy;
+    private final Caller caller;
+    private final @Nullable UserAccount account;
+    private final @Nullable TokenBucket rate;
+
+    UserLimits(
+            AccessPolicy policy,
+            Caller caller,
+            @Nullable UserAccount account,
+            @Nullable TokenBucket rate) {
+        this.policy = policy;
+        this.caller = caller;
+        this.account = account;
+        this.rate = rate;
+    }
+
+    /** Returns whether the caller's usage is counted. */
+    public boolean apply() {
+        return account != null;
+    }
+
+    /** Counts a session, or throws {@link MpregLimitException}. */
+    public void acquireSession() {
+        take(Resource.SESSIONS, policy.settings().userSessions());
+    }
+
+    /** Counts one unit against the share of a limit, or throws {@link MpregLimitException}. */
+    public void acquire(Resource resource, int nodeLimit) {
+        if (account != null) {
+            take(resource, share(nodeLimit));
+        }
+    }
+
+    /** Gives back one acquired unit. */
+    public void release(Resource resource) {
+        if (account != null) {
+            account.held.decrementAndGet(resource.ordinal());
+        }
+    }
+
+    /** Checks that the user may own one more of the things that outlast clients. */
+    public <T> void checkShare(
+            Resource resource, int nodeLimit, Collection<T> existing, Function<T, String> owner) {
+        int share = share(nodeLimit);
+        if (account != null
+                && existing.size() >= share
+                && existing.stream().map(owner).filter(caller.owner()::equals).count() >= share) {
+            throw exhausted(resource, share);
+        }
+    }
+
+    /**
+     * Counts requests against the rates of a public page, or throws {@link MpregLimitException}.
+     */
+    public void charge(int requests) {
+        if (rate != null && account != null && requests > 0) {
+            charge(rate, requests, "connection", "rate");
+            charge(account.rate, requests, "user", "user-rate");
+        }
+    }
+
+    private void charge(TokenBucket bucket, int requests, String holder, String key) {
+        long wait = bucket.take(requests);
+        if (wait > 0) {
+            policy.denials().countLimited();
+            throw MpregLimitException.refusal(
+                    "this "
+                            + holder
+                            + " may make "
+                            + bucket.rate()
+                            + " requests or commands a second (mpreg.security.public-page."
+                            + key
+                            + "); send fewer",
+                    bucket.rate(),
+                    wait);
+        }
+    }
+
+    private int share(int nodeLimit) {
+        return (int) Math.ceil(nodeLimit * policy.settings().userShare());
+    }
+
+    private void take(Resource resource, int limit) {
+        if (account != null && account.held.incrementAndGet(resource.ordinal()) > limit) {
+            release(resource);
+            throw exhausted(resource, limit);
+        }
+    }
+
+    private MpregLimitException exhausted(Resource resource, int limit) {
+        policy.denials().countLimited();
+        return MpregLimitException.of(
+                caller.label()
+                        + " has "
+                        + limit
+                        + " "
+                        + resource.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                        + ", which is the limit for one user (mpreg.security.user-"
+                        + (resource == Resource.SESSIONS ? "sessions" : "share")
+                        + ")",
+                limit);
+    }
+}
