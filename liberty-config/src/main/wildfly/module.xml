@@ -13,6 +13,7 @@
     <module name="jakarta.interceptor.api"/>
     <module name="jakarta.json.api"/>
     <module name="jakarta.json.bind.api"/>
+    <module name="jakarta.transaction.api" optional="true"/>
     <module name="org.eclipse.microprofile.config.api"/>
     <!-- WildFly needs these modules to create the injected client's proxies, and reports WFLYWELD0052 without them. -->
     <module name="org.jboss.weld.api"/>
@@ -22,5 +23,6 @@
     <module name="java.management"/>
     <module name="java.naming"/>
     <module name="java.net.http"/>
+    <module name="java.sql"/>
   </dependencies>
 </module>

@@ -79,6 +79,8 @@ class ApiRulesTest {
                                             "java..",
                                             "javax.net.ssl..",
                                             "javax.naming..",
+                                            "javax.sql..",
+                                            "jakarta.transaction..",
                                             "io.mpreg..",
                                             "jakarta.inject..",
                                             "jakarta.enterprise..",
@@ -86,6 +88,24 @@ class ApiRulesTest {
                                             "org.eclipse.microprofile.config..",
                                             "org.jspecify..")
                                     .or(simpleName("Priority")));
+
+    @ArchTest
+    static final ArchRule jtaMayBeAbsent =
+            noClasses()
+                    .that()
+                    .haveNameNotMatching(".*\\.cdi\\.transaction\\.Jta(\\$.*)?")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("jakarta.transaction..");
+
+    @ArchTest
+    static final ArchRule jdbcMayBeAbsent =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.mpreg.api.cdi.outbox")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("java.sql..", "javax.sql..");
 
     @ArchTest
     static final ArchRule theApiKnowsNoClient =

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.annotation.Priority;
@@ -24,12 +25,18 @@ final class AnnotationDeclarations {
      */
     private static final int AROUND_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 100;
 
+    /**
+     * Priority inside the transaction interceptor, where the method's own transaction is active.
+     */
+    private static final int WITHIN_TRANSACTIONS = Interceptor.Priority.PLATFORM_BEFORE + 300;
+
     private AnnotationDeclarations() {}
 
     static void declare(BeforeBeanDiscovery discovery) {
         discovery.configureQualifier(OnTopic.class);
         qualifier(discovery, MpregService.class);
         qualifier(discovery, Region.class);
+        qualifier(discovery, MpregTransactions.class);
         discovery.addAnnotatedType(RegionProducer.class, RegionProducer.class.getName());
         interceptor(
                 discovery,
@@ -43,6 +50,11 @@ final class AnnotationDeclarations {
                 CachedInterceptor.class,
                 Literals.cached("", ""),
                 AROUND_TRANSACTIONS + 1);
+        bind(
+                discovery,
+                JoinedInvalidateInterceptor.class,
+                Literals.invalidate(""),
+                WITHIN_TRANSACTIONS);
     }
 
     /**
@@ -67,6 +79,11 @@ final class AnnotationDeclarations {
                 .configureInterceptorBinding(binding)
                 .methods()
                 .forEach(method -> method.add(Nonbinding.Literal.INSTANCE));
+        bind(discovery, interceptor, bound, priority);
+    }
+
+    private static void bind(
+            BeforeBeanDiscovery discovery, Class<?> interceptor, Annotation bound, int priority) {
         discovery
                 .addAnnotatedType(interceptor, interceptor.getName())
                 .add(new InterceptorLiteral())

@@ -3,6 +3,8 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
@@ -32,6 +34,11 @@ public final class Literals {
     /** Returns {@code @Region(name)}. */
     public static Region region(String name) {
         return new RegionLiteral(name);
+    }
+
+    /** Returns {@code @MpregTransactions(mode)}. */
+    public static MpregTransactions transactions(TransactionMode mode) {
+        return new TransactionsLiteral(mode);
     }
 
     /** Returns {@code @MpregService(prefix)}. */
@@ -341,6 +348,22 @@ public final class Literals {
         @Override
         public boolean all() {
             return false;
+        }
+    }
+
+    @SuppressWarnings("all") // an annotation literal
+    private static final class TransactionsLiteral extends AnnotationLiteral<MpregTransactions>
+            implements MpregTransactions {
+        private static final long serialVersionUID = 1L;
+        private final TransactionMode value;
+
+        TransactionsLiteral(TransactionMode value) {
+            this.value = value;
+        }
+
+        @Override
+        public TransactionMode value() {
+            return value;
         }
     }
 }

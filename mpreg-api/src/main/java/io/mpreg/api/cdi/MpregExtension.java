@@ -11,6 +11,9 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -30,6 +33,7 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import java.security.CodeSource;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -52,7 +56,8 @@ public class MpregExtension implements Extension {
 
     private final NodeTracker node;
     private final InjectedClient client;
-    private final ServedMethods methods = new ServedMethods();
+    private final ApplicationTransactions transactions;
+    private final ServedMethods methods;
     private final CacheMethods cacheMethods = new CacheMethods();
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
@@ -68,8 +73,10 @@ public class MpregExtension implements Extension {
 
     MpregExtension(Supplier<Application> capture) {
         this.node = new NodeTracker(capture);
-        this.client = new InjectedClient(node);
-        this.cacheCalls = new CacheCalls(node, cacheMethods);
+        this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
+        this.client = new InjectedClient(node, transactions);
+        this.methods = new ServedMethods(transactions);
+        this.cacheCalls = new CacheCalls(node, cacheMethods, transactions);
         this.services = new ServiceInjectionPoints(client);
         this.regions = new RegionInjectionPoints();
     }
@@ -117,6 +124,19 @@ public class MpregExtension implements Extension {
                 .types(CacheCalls.class)
                 .scope(Dependent.class)
                 .createWith(context -> cacheCalls);
+        discovery
+                .<MpregClient>addBean()
+                .id(beanId(MpregTransactions.class.getName()))
+                .types(MpregClient.class, Object.class)
+                .qualifiers(Literals.transactions(TransactionMode.JOIN))
+                .scope(Dependent.class)
+                .produceWith(beans -> client.at(beans.select(InjectionPoint.class).get()));
+        discovery
+                .<InjectedClient>addBean()
+                .id(beanId(InjectedClient.class.getName()))
+                .types(InjectedClient.class)
+                .scope(Dependent.class)
+                .createWith(context -> client);
         services.beans(discovery);
         Stream.of(
                         methods.problems(),
@@ -157,7 +177,7 @@ public class MpregExtension implements Extension {
             return;
         }
         try {
-            node.application();
+            transactions.start(methods.consumerTransactions());
             if (!methods.isEmpty()) {
                 methods.start(manager, node);
             }
@@ -186,6 +206,7 @@ public class MpregExtension implements Extension {
     private void stop() {
         if (stopped.compareAndSet(false, true)) {
             methods.stop(node);
+            transactions.stop();
         }
     }
 }

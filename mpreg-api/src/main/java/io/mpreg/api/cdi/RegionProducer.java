@@ -5,6 +5,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregCache;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.cdi.client.InjectedClient;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Inject;
@@ -22,14 +25,17 @@ import java.lang.reflect.Type;
 public class RegionProducer {
 
     private final MpregClient client;
+    private final InjectedClient injected;
 
     @Inject
-    RegionProducer(MpregClient client) {
+    RegionProducer(MpregClient client, InjectedClient injected) {
+        this.injected = injected;
         this.client = client;
     }
 
     @Produces
     @Region("")
+    @MpregTransactions(TransactionMode.JOIN)
     <K, V> MpregCache<K, V> typed(InjectionPoint point) {
         Type type = ServiceInjectionPoints.injected(point.getType());
         if (!RegionInjectionPoints.isTyped(type)) {
@@ -42,12 +48,19 @@ public class RegionProducer {
 
     @Produces
     @Region("")
+    @MpregTransactions(TransactionMode.JOIN)
     CacheClient plain(InjectionPoint point) {
         return point.getQualifiers().stream()
                 .filter(Region.class::isInstance)
                 .map(Region.class::cast)
                 .findFirst()
-                .map(region -> client.cache(region.value()))
+                .map(region -> client(point).cache(region.value()))
                 .orElseThrow();
+    }
+
+    private MpregClient client(InjectionPoint point) {
+        return point.getQualifiers().stream().anyMatch(MpregTransactions.class::isInstance)
+                ? injected.at(point)
+                : client;
     }
 }

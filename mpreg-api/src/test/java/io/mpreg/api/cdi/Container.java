@@ -18,7 +18,7 @@ public final class Container {
         return of(Map.of(), beans);
     }
 
-    static SeContainer of(Map<String, String> settings, Class<?>... beans) {
+    public static SeContainer of(Map<String, String> settings, Class<?>... beans) {
         return of(new MpregExtension(() -> application(settings)), beans);
     }
 

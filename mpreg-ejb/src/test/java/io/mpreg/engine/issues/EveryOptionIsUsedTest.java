@@ -77,6 +77,11 @@ class EveryOptionIsUsedTest {
     }
 
     private static boolean isReadByAnEngine(RecordComponent component) {
+        // The transaction mode acts before a message leaves the application.
+        String reader =
+                component.getName().equals("transactions")
+                        ? "io.mpreg.api.cdi.client"
+                        : "io.mpreg.engine";
         return MAIN
                 .get(component.getDeclaringRecord())
                 .getMethod(component.getName())
@@ -85,7 +90,7 @@ class EveryOptionIsUsedTest {
                 .map(access -> access.getOriginOwner().getPackageName())
                 .anyMatch(
                         origin ->
-                                origin.startsWith("io.mpreg.engine")
+                                origin.startsWith(reader)
                                         && !origin.startsWith("io.mpreg.engine.session"));
     }
 

@@ -9,6 +9,7 @@ import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.MpregCache;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.concurrent.Futures;
 import jakarta.interceptor.InvocationContext;
 import java.util.Map;
@@ -29,11 +30,17 @@ public final class CacheCalls {
 
     private static final System.Logger LOG = System.getLogger(CacheCalls.class.getName());
 
+    /** The key of the context data that says that a call's invalidations are in its transaction. */
+    private static final String JOINED = CacheCalls.class.getName() + ".joined";
+
     private final NodeTracker node;
+    private final ApplicationTransactions transactions;
     private final CacheMethods methods;
     private final Map<LoadKey, CompletableFuture<Object>> stages = new ConcurrentHashMap<>();
 
-    public CacheCalls(NodeTracker node, CacheMethods methods) {
+    public CacheCalls(
+            NodeTracker node, CacheMethods methods, ApplicationTransactions transactions) {
+        this.transactions = transactions;
         this.node = node;
         this.methods = methods;
     }
@@ -50,8 +57,27 @@ public final class CacheCalls {
     public @Nullable Object invalidate(InvocationContext call) throws Exception {
         Optional<InvalidatingMethod> invalidation = methods.invalidation(call.getMethod());
         return invalidation.isPresent()
-                ? invalidate(invalidation.get(), call.getParameters(), call::proceed)
+                ? invalidateAfter(invalidation.get(), call)
                 : call.proceed();
+    }
+
+    /** Intercepts such a call within the method's transaction, and adds the invalidations to it. */
+    public @Nullable Object joinInvalidation(InvocationContext call) throws Exception {
+        @Nullable Object[] arguments = call.getParameters();
+        Object result = call.proceed();
+        InvalidatingMethod invalidation = methods.invalidation(call.getMethod()).orElse(null);
+        if (invalidation == null || !transactions.isActive(null)) {
+            return result;
+        }
+        invalidation.forEach(
+                arguments,
+                (scope, selector) ->
+                        transactions.deferInvalidation(invalidation.region(), scope, selector));
+        // Work that is still running is outside the transaction, so its end invalidates again.
+        if (!(result instanceof CompletionStage<?> stage) || stage.toCompletableFuture().isDone()) {
+            call.getContextData().put(JOINED, true);
+        }
+        return result;
     }
 
     /** The key under which concurrent calls share one stage. */
@@ -254,10 +280,14 @@ public final class CacheCalls {
      *
      * @throws MpregException if the invalidation fails
      */
-    private @Nullable Object invalidate(
-            InvalidatingMethod invalidation, @Nullable Object[] arguments, Callable<?> method)
-            throws Exception {
-        Object result = method.call();
+    private @Nullable Object invalidateAfter(
+            InvalidatingMethod invalidation, InvocationContext call) throws Exception {
+        @Nullable Object[] arguments = call.getParameters();
+        Object result = call.proceed();
+        if (call.getContextData().remove(JOINED) != null) {
+            return result;
+        }
+        transactions.warnIfUnset(call.getMethod());
         if (result instanceof CompletionStage<?> stage) {
             String correlation = Correlation.current().orElse(null);
             CompletionStage<Object> after =

@@ -2,8 +2,10 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.transaction.DeferredOperation.Scope;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +47,25 @@ record InvalidatingMethod(
 
     /** Invalidates the entries for a call with these arguments. */
     void run(CacheClient cache, @Nullable Object[] arguments) {
+        forEach(
+                arguments,
+                (scope, selector) -> {
+                    switch (scope) {
+                        case PATTERN -> cache.invalidatePattern(selector);
+                        case TAG -> cache.invalidateTag(selector);
+                        default -> cache.invalidate(selector);
+                    }
+                });
+    }
+
+    /** Passes each key, pattern and tag of a call with these arguments to an action. */
+    void forEach(@Nullable Object[] arguments, BiConsumer<Scope, String> action) {
         if (all) {
-            cache.invalidatePattern("#");
+            action.accept(Scope.PATTERN, "#");
             return;
         }
-        keys.forEach(key -> cache.invalidate(key.key(arguments)));
-        patterns.forEach(pattern -> cache.invalidatePattern(pattern.key(arguments)));
-        tags.forEach(tag -> cache.invalidateTag(tag.plain(arguments)));
+        keys.forEach(key -> action.accept(Scope.KEY, key.key(arguments)));
+        patterns.forEach(pattern -> action.accept(Scope.PATTERN, pattern.key(arguments)));
+        tags.forEach(tag -> action.accept(Scope.TAG, tag.plain(arguments)));
     }
 }

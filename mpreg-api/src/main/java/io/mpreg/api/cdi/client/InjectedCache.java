@@ -20,6 +20,7 @@ import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.cache.WarmUp;
 import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.transaction.DeferredOperation.Scope;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +31,13 @@ import org.jspecify.annotations.Nullable;
 final class InjectedCache implements CacheClient {
 
     private final NodeTracker node;
+    private final Joining joining;
     private final String region;
     private volatile @Nullable Held held;
 
-    InjectedCache(NodeTracker node, String region) {
+    InjectedCache(NodeTracker node, Joining joining, String region) {
         this.node = node;
+        this.joining = joining;
         this.region = region;
     }
 
@@ -104,22 +107,22 @@ final class InjectedCache implements CacheClient {
 
     @Override
     public int invalidate(String key) {
-        return cache().invalidate(key);
+        return deferred(Scope.KEY, key) ? 0 : cache().invalidate(key);
     }
 
     @Override
     public int invalidatePattern(String pattern) {
-        return cache().invalidatePattern(pattern);
+        return deferred(Scope.PATTERN, pattern) ? 0 : cache().invalidatePattern(pattern);
     }
 
     @Override
     public int invalidateTag(String tag) {
-        return cache().invalidateTag(tag);
+        return deferred(Scope.TAG, tag) ? 0 : cache().invalidateTag(tag);
     }
 
     @Override
     public int invalidateDependency(String key) {
-        return cache().invalidateDependency(key);
+        return deferred(Scope.DEPENDENCY, key) ? 0 : cache().invalidateDependency(key);
     }
 
     @Override
@@ -180,5 +183,14 @@ final class InjectedCache implements CacheClient {
     @Override
     public CacheStats stats() {
         return cache().stats();
+    }
+
+    /** Adds an invalidation to the caller's transaction, if it joins one. */
+    private boolean deferred(Scope scope, String selector) {
+        boolean joins = joining.joins(Optional.empty());
+        if (joins) {
+            joining.transactions().deferInvalidation(region, scope, selector);
+        }
+        return joins;
     }
 }

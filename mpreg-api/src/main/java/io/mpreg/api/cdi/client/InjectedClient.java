@@ -6,6 +6,8 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
@@ -13,22 +15,31 @@ import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.TransactionClient;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import java.lang.annotation.Annotation;
 
 /** The injected client. Every operation goes to the current node. */
 public final class InjectedClient implements MpregClient {
 
     private final NodeTracker node;
+    private final Joining joining;
     private final InjectedRpc rpc;
     private final InjectedTopics topics;
     private final InjectedQueues queues;
     private final InjectedMonitor monitor;
     private final InjectedRouting routing;
 
-    public InjectedClient(NodeTracker node) {
+    public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
+        this(node, new Joining(transactions, null));
+    }
+
+    private InjectedClient(NodeTracker node, Joining joining) {
+        this.joining = joining;
         this.node = node;
-        this.rpc = new InjectedRpc(node);
-        this.topics = new InjectedTopics(node);
-        this.queues = new InjectedQueues(node);
+        this.rpc = new InjectedRpc(node, joining);
+        this.topics = new InjectedTopics(node, joining);
+        this.queues = new InjectedQueues(node, joining);
         this.monitor = new InjectedMonitor(node);
         this.routing = new InjectedRouting(node);
     }
@@ -50,7 +61,7 @@ public final class InjectedClient implements MpregClient {
 
     @Override
     public CacheClient cache(String region) {
-        return new InjectedCache(node, region);
+        return new InjectedCache(node, joining, region);
     }
 
     @Override
@@ -86,5 +97,21 @@ public final class InjectedClient implements MpregClient {
     @Override
     public Attachment attachment() {
         return node.attach().attachment();
+    }
+
+    /** Returns the client for an injection point, which may have its own transaction mode. */
+    public MpregClient at(InjectionPoint point) {
+        for (Annotation qualifier : point.getQualifiers()) {
+            if (qualifier instanceof MpregTransactions chosen) {
+                return new InjectedClient(
+                        node, new Joining(joining.transactions(), chosen.value()));
+            }
+        }
+        return this;
+    }
+
+    @Override
+    public TransactionClient transactions() {
+        return node.client().transactions();
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -26,9 +27,11 @@ import java.util.concurrent.CompletionStage;
 final class InjectedQueues implements QueueClient {
 
     private final NodeTracker node;
+    private final Joining joining;
 
-    InjectedQueues(NodeTracker node) {
+    InjectedQueues(NodeTracker node, Joining joining) {
         this.node = node;
+        this.joining = joining;
     }
 
     private QueueClient queues() {
@@ -38,6 +41,11 @@ final class InjectedQueues implements QueueClient {
     @Override
     public boolean create(QueueSpec spec) {
         return queues().create(spec);
+    }
+
+    @Override
+    public QueueSettings configure(QueueSpec spec) {
+        return queues().configure(spec);
     }
 
     @Override
@@ -82,23 +90,32 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public SendReceipt send(String queue, QueueMessage message) {
-        return queues().send(queue, message);
+        return joining.joins(message.transactions())
+                ? joining.defer(operations -> operations.send(queue, message)).receipt()
+                : queues().send(queue, message);
     }
 
     @Override
     public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
-        return queues().sendAsync(queue, message);
+        return joining.joins(message.transactions())
+                ? joining.completed(() -> send(queue, message))
+                : queues().sendAsync(queue, message);
     }
 
     @Override
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
-        return queues().sendVia(topic, message, strategy);
+        return joining.joins(message.transactions())
+                ? joining.defer(operations -> operations.sendVia(topic, message, strategy))
+                        .receipt()
+                : queues().sendVia(topic, message, strategy);
     }
 
     @Override
     public CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
-        return queues().sendViaAsync(topic, message, strategy);
+        return joining.joins(message.transactions())
+                ? joining.completed(() -> sendVia(topic, message, strategy))
+                : queues().sendViaAsync(topic, message, strategy);
     }
 
     @Override

@@ -22,9 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class InjectedRpc implements RpcClient {
 
     private final NodeTracker node;
+    private final Joining joining;
 
-    InjectedRpc(NodeTracker node) {
+    InjectedRpc(NodeTracker node, Joining joining) {
         this.node = node;
+        this.joining = joining;
     }
 
     private RpcClient rpc() {
@@ -53,12 +55,16 @@ final class InjectedRpc implements RpcClient {
 
     @Override
     public String submit(RpcRequest request) {
-        return rpc().submit(request);
+        return joining.joins(request.transactions())
+                ? joining.defer(operations -> operations.call(request)).requestId()
+                : rpc().submit(request);
     }
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
-        return rpc().submitAsync(request);
+        return joining.joins(request.transactions())
+                ? joining.completed(() -> submit(request))
+                : rpc().submitAsync(request);
     }
 
     @Override

@@ -18,9 +18,11 @@ import java.util.concurrent.CompletionStage;
 public final class InjectedTopics implements TopicClient {
 
     private final NodeTracker node;
+    private final Joining joining;
 
-    InjectedTopics(NodeTracker node) {
+    InjectedTopics(NodeTracker node, Joining joining) {
         this.node = node;
+        this.joining = joining;
     }
 
     private TopicClient topics() {
@@ -29,12 +31,16 @@ public final class InjectedTopics implements TopicClient {
 
     @Override
     public PublishReceipt publish(Publication publication) {
-        return topics().publish(publication);
+        return joining.joins(publication.transactions())
+                ? joining.defer(operations -> operations.publish(publication)).receipt()
+                : topics().publish(publication);
     }
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
-        return topics().publishAsync(publication);
+        return joining.joins(publication.transactions())
+                ? joining.completed(() -> publish(publication))
+                : topics().publishAsync(publication);
     }
 
     @Override

@@ -3,13 +3,16 @@ package io.mpreg.api.cdi.config;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.wire.DurationText;
+import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +23,10 @@ import java.util.function.Function;
  *
  * @param remote the connection options; empty for a node in this JVM
  * @param patience the time that an operation waits for a node
+ * @param transactions the transaction settings
  */
-public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patience) {
+public record ApplicationSettings(
+        Optional<RemoteOptions> remote, Duration patience, TransactionSettings transactions) {
 
     public static final String URL = "mpreg.client.url";
     static final String USER = "mpreg.client.user";
@@ -41,6 +46,10 @@ public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patie
                             TOKEN_FILE,
                             TIMEOUT,
                             PATIENCE,
+                            TransactionSettings.MODE,
+                            TransactionSettings.OUTBOX,
+                            TransactionSettings.TAKEOVER,
+                            TransactionSettings.RETENTION,
                             KeyStores.TRUST_STORE,
                             KeyStores.TRUST_STORE_PASSWORD,
                             KeyStores.KEY_STORE,
@@ -62,13 +71,14 @@ public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patie
         Duration timeout = reading.duration(TIMEOUT, DEFAULT_TIMEOUT);
         Optional<RemoteOptions> remote =
                 reading.remote().map(options -> options.timeout(timeout).patience(patience));
+        TransactionSettings transactions = reading.transactions();
         if (!reading.problems.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.BAD_CONFIGURATION,
                     "the client's configuration is wrong: " + String.join("; ", reading.problems),
                     Map.of("problems", List.copyOf(reading.problems)));
         }
-        return new ApplicationSettings(remote, patience);
+        return new ApplicationSettings(remote, patience, transactions);
     }
 
     /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
@@ -76,6 +86,7 @@ public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patie
         Parser parser = new Parser(source);
         return KEYS.keys().stream()
                 .filter(key -> remote.isEmpty() && !key.equals(PATIENCE))
+                .filter(key -> !TransactionSettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())
                 .toList();
     }
@@ -122,6 +133,35 @@ public record ApplicationSettings(Optional<RemoteOptions> remote, Duration patie
             problems.add(
                     key + " is '" + text + "', should be a positive duration such as 500ms or 30s");
             return Duration.ZERO;
+        }
+
+        TransactionSettings transactions() {
+            needs(TransactionSettings.OUTBOX, TransactionSettings.MODE, "JOIN");
+            needs(TransactionSettings.TAKEOVER, TransactionSettings.OUTBOX, "a data source");
+            needs(TransactionSettings.RETENTION, TransactionSettings.OUTBOX, "a data source");
+            return new TransactionSettings(
+                    text(TransactionSettings.MODE).flatMap(this::mode),
+                    text(TransactionSettings.OUTBOX),
+                    duration(TransactionSettings.TAKEOVER, TransactionSettings.DEFAULTS.takeover()),
+                    duration(
+                            TransactionSettings.RETENTION,
+                            TransactionSettings.DEFAULTS.retention()));
+        }
+
+        private void needs(String key, String other, String value) {
+            if (text(key).isPresent() && text(other).isEmpty()) {
+                problems.add(key + " needs " + other + "; set that to " + value);
+            }
+        }
+
+        private Optional<TransactionMode> mode(String text) {
+            try {
+                return Optional.of(TransactionMode.valueOf(text.toUpperCase(Locale.ROOT)));
+            } catch (IllegalArgumentException e) {
+                problems.add(
+                        TransactionSettings.MODE + " is '" + text + "', should be JOIN or IGNORE");
+                return Optional.empty();
+            }
         }
 
         Optional<RemoteOptions> remote() {

@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,11 @@ final class BeanInvoker implements AutoCloseable {
 
     /** Calls the method and rethrows its exception unwrapped. */
     @Nullable Object call(@Nullable Object... arguments) throws Exception {
+        return inContext(() -> method.invoke(instance(), arguments));
+    }
+
+    /** Runs work with a request context and a class loader that sees the bean. */
+    @Nullable Object inContext(Callable<?> work) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         boolean foreign = !sees(before);
@@ -91,7 +97,7 @@ final class BeanInvoker implements AutoCloseable {
             thread.setContextClassLoader(bean.getBeanClass().getClassLoader());
         }
         try {
-            return requests.call(() -> method.invoke(instance(), arguments));
+            return requests.call(work);
         } catch (InvocationTargetException e) {
             throw unwrap(e.getTargetException());
         } finally {

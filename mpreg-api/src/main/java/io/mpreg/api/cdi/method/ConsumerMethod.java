@@ -7,6 +7,8 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -18,6 +20,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.Futures;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Type;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  * A method with {@link MpregConsumer}. Its concurrency becomes the prefetch, so the limit also
  * holds for methods that return a stage.
  */
-record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer annotation)
+record ConsumerMethod(
+        Bean<?> bean,
+        MethodSignature signature,
+        MpregConsumer annotation,
+        ConsumerTransaction transaction)
         implements ServedMethod {
 
     private static final System.Logger LOG = System.getLogger(ConsumerMethod.class.getName());
@@ -104,8 +111,11 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
         }
         boolean later = false;
         try {
-            boolean whole = signature.payloads().get(0).whole();
-            Object result = invoker.call(whole ? delivery : delivery.body());
+            if (transaction.applies()) {
+                processInTransaction(delivery, invoker);
+                return;
+            }
+            Object result = invoker.call(argument(delivery));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 stage.whenComplete((value, failure) -> settle(delivery, failure, running));
@@ -119,6 +129,28 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
                 running.leave();
             }
         }
+    }
+
+    /**
+     * Settles after the commit, which is within the request context for the sake of entity
+     * listeners.
+     */
+    private void processInTransaction(Delivery<Object> delivery, BeanInvoker invoker)
+            throws Exception {
+        invoker.inContext(
+                () -> {
+                    Optional<Refusal> refusal =
+                            transaction.run(
+                                    delivery,
+                                    annotation.group(),
+                                    transacted -> invoker.call(argument(transacted)));
+                    logFailure(refusal.isPresent() ? delivery.nack(refusal.get()) : delivery.ack());
+                    return null;
+                });
+    }
+
+    private @Nullable Object argument(Delivery<Object> delivery) {
+        return signature.payloads().get(0).whole() ? delivery : delivery.body();
     }
 
     private void settle(
@@ -145,8 +177,8 @@ record ConsumerMethod(Bean<?> bean, MethodSignature signature, MpregConsumer ann
                         + "', attempt "
                         + delivery.attempt(),
                 failure);
-        String message = failure.getMessage();
-        logFailure(delivery.nack(message == null ? failure.getClass().getName() : message));
+
+        logFailure(delivery.nack(RootCause.describe(failure)));
     }
 
     private static void logFailure(CompletionStage<Boolean> settling) {

@@ -6,6 +6,9 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
@@ -16,6 +19,7 @@ import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.name.Version;
+import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
@@ -45,6 +49,7 @@ public final class ServedMethods {
     /** Prefix of the function names reserved for the node. */
     private static final String RESERVED_PREFIX = "mpreg.";
 
+    private final ApplicationTransactions transactions;
     private final List<ServedMethod> found = new ArrayList<>();
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
@@ -52,6 +57,10 @@ public final class ServedMethods {
     private final List<BeanInvoker> invokers = new ArrayList<>();
     private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
     private final List<TrackedRegistration<?>> consumers = new ArrayList<>();
+
+    public ServedMethods(ApplicationTransactions transactions) {
+        this.transactions = transactions;
+    }
 
     /** Collects and validates the annotated methods of a bean. */
     public void inspect(Bean<?> bean, AnnotatedType<?> type) {
@@ -64,7 +73,7 @@ public final class ServedMethods {
             int before = found.size();
             function(bean, annotated, method).ifPresent(found::add);
             subscriber(bean, annotated, method).ifPresent(found::add);
-            consumer(bean, annotated, method).ifPresent(found::add);
+            consumer(bean, type, annotated, method).ifPresent(found::add);
             if (found.size() > before && BeanInvoker.view(bean, method).isEmpty()) {
                 problems.add(
                         annotation(found.get(before)),
@@ -162,9 +171,16 @@ public final class ServedMethods {
     }
 
     private Optional<ServedMethod> consumer(
-            Bean<?> bean, AnnotatedMethod<?> annotated, Method method) {
+            Bean<?> bean, AnnotatedType<?> type, AnnotatedMethod<?> annotated, Method method) {
         MpregConsumer consumer = annotated.getAnnotation(MpregConsumer.class);
         if (consumer == null) {
+            if (annotated.isAnnotationPresent(MpregTransactions.class)
+                    && !annotated.isAnnotationPresent(Produces.class)) {
+                problems.add(
+                        MpregTransactions.class,
+                        method,
+                        "the method is no @MpregConsumer; put the annotation on the injected client or region");
+            }
             return Optional.empty();
         }
         problems.check(MpregConsumer.class, method, () -> NameGrammar.checkQueue(consumer.queue()));
@@ -175,7 +191,14 @@ public final class ServedMethods {
                     "concurrency is " + consumer.concurrency() + ", should be at least 1");
         }
         return MethodSignature.ofReceiver(MpregConsumer.class, Delivery.class, method, problems)
-                .map(signature -> new ConsumerMethod(bean, signature, consumer));
+                .map(
+                        signature ->
+                                new ConsumerMethod(
+                                        bean,
+                                        signature,
+                                        consumer,
+                                        new ConsumerTransaction(
+                                                transactions, bean, type, annotated)));
     }
 
     /**
@@ -198,6 +221,14 @@ public final class ServedMethods {
     /** Returns the definition errors. */
     public List<String> problems() {
         return problems.texts();
+    }
+
+    /** Returns the transactions of the consumer methods. */
+    public List<ConsumerTransaction> consumerTransactions() {
+        return found.stream()
+                .filter(ConsumerMethod.class::isInstance)
+                .map(method -> ((ConsumerMethod) method).transaction())
+                .toList();
     }
 
     public boolean isEmpty() {

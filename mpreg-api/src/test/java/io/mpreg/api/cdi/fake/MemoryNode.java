@@ -10,6 +10,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.TransactionClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
 
     private static final long TIMEOUT_S = 20;
 
+    public final MemoryTransactions transactions = new MemoryTransactions();
     public final MemoryRpc rpc = new MemoryRpc(this);
     public final MemoryTopics topics = new MemoryTopics(this);
     public final MemoryQueues queues = new MemoryQueues(this);
@@ -131,6 +133,10 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
 
         Attachment attachment() {
             return Attachment.SHARED;
+        }
+
+        TransactionClient transactions() {
+            return transactions.client();
         }
 
         RpcClient rpc() {

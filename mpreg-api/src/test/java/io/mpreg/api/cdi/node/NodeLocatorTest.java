@@ -10,6 +10,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.MpregNode;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -54,7 +56,8 @@ class NodeLocatorTest {
                                         "ws://127.0.0.1:" + silent.getLocalPort() + "/",
                                         ApplicationSettings.PATIENCE,
                                         "1ms"))) {
-            InjectedClient client = new InjectedClient(node);
+            InjectedClient client =
+                    new InjectedClient(node, new ApplicationTransactions(node, Clock.systemUTC()));
             assertThat(client.attachment()).isEqualTo(Attachment.REMOTE);
             assertThatThrownBy(() -> client.topics().publish("a", 1))
                     .isInstanceOfSatisfying(
@@ -70,7 +73,12 @@ class NodeLocatorTest {
         try (Copy copy = new Copy(connected);
                 NodeTracker node = node(Map.of())) {
             assertThat(copy.name()).isEqualTo("copied");
-            assertThat(new InjectedClient(node).attachment()).isEqualTo(Attachment.BRIDGED);
+            assertThat(
+                            new InjectedClient(
+                                            node,
+                                            new ApplicationTransactions(node, Clock.systemUTC()))
+                                    .attachment())
+                    .isEqualTo(Attachment.BRIDGED);
             assertThat(connected.poll(20, TimeUnit.SECONDS)).isEqualTo("app");
         }
     }

@@ -9,6 +9,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.client.RegistrationHandle;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -74,7 +75,10 @@ class NodeTrackerTest {
                     () ->
                             new Application(
                                     "app",
-                                    new ApplicationSettings(Optional.empty(), Duration.ofMillis(1)),
+                                    new ApplicationSettings(
+                                            Optional.empty(),
+                                            Duration.ofMillis(1),
+                                            TransactionSettings.DEFAULTS),
                                     threads,
                                     Runnable::run,
                                     Codecs.standard(getClass().getClassLoader())));

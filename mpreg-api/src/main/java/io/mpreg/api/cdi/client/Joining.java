@@ -1,0 +1,44 @@
+package io.mpreg.api.cdi.client;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transactions as one injection point sees them.
+ *
+ * @param transactions the application's transactions
+ * @param mode the mode of the injection point; null for the application's
+ */
+record Joining(ApplicationTransactions transactions, @Nullable TransactionMode mode) {
+
+    /** Returns whether an operation with this option waits for a commit. */
+    boolean joins(Optional<TransactionMode> option) {
+        return transactions.joins(option.orElse(mode));
+    }
+
+    <T extends DeferredOperation> T defer(Function<DeferredOperations, T> create) {
+        return transactions.defer(create);
+    }
+
+    /**
+     * Runs an asynchronous operation on the calling thread, which has the transaction. A failure
+     * marks it for rollback, because the caller may never look at the stage.
+     */
+    <T> CompletionStage<T> completed(Supplier<T> operation) {
+        try {
+            return CompletableFuture.completedFuture(operation.get());
+        } catch (MpregException e) {
+            transactions.markForRollback();
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The application's data source, with MPREG's tables in it.
+ *
+ * <p><b>Threads.</b> Thread-safe. Tables are checked and created on another thread, because DDL
+ * commits the caller's transaction in some databases, and a failed query aborts it in others.
+ */
+final class Database {
+
+    private static final System.Logger LOG = System.getLogger(Database.class.getName());
+    private static final long SETUP_TIMEOUT_S = 30;
+
+    private final String name;
+    private final Executor background;
+    private final SqlFailures failures;
+    private final AtomicReference<@Nullable CompletableFuture<DataSource>> setup =
+            new AtomicReference<>();
+    private volatile @Nullable DataSource found;
+    private volatile Dialect dialect = Dialect.OTHER;
+
+    Database(String name, Executor background) {
+        this.name = name;
+        this.background = background;
+        this.failures = new SqlFailures(name);
+    }
+
+    /** Work with a connection. */
+    @FunctionalInterface
+    interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    Dialect dialect() {
+        return dialect;
+    }
+
+    /** Runs work in the caller's JTA transaction. */
+    <T> T joined(Work<T> work) {
+        try (Connection connection = source().getConnection()) {
+            if (connection.getAutoCommit()) {
+                throw failures.misconfigured(
+                        "does not take part in JTA transactions; name the application's JTA data source",
+                        null);
+            }
+            return work.run(connection);
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Runs work in a local transaction. The calling thread must have no JTA transaction. */
+    <T> T local(Work<T> work) {
+        try (Connection connection = source().getConnection()) {
+            connection.setAutoCommit(false);
+            try {
+                T result = work.run(connection);
+                connection.commit();
+                connection.setAutoCommit(true);
+                return result;
+            } catch (SQLException | RuntimeException | Error e) {
+                rollBack(connection, e);
+                throw e;
+            }
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    private static void rollBack(Connection connection, Throwable cause) {
+        try {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        } catch (SQLException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private MpregException failed(SQLException failure) {
+        // The next use checks again: the tables may be gone, or the server has replaced the data
+        // source.
+        setup.set(null);
+        return failures.translate(failure, dialect);
+    }
+
+    /** Returns the data source once it has the tables. */
+    private DataSource source() {
+        CompletableFuture<DataSource> ready = setup.get();
+        while (ready == null || ready.isCompletedExceptionally()) {
+            DataSource source = lookUp();
+            CompletableFuture<DataSource> next = new CompletableFuture<>();
+            if (setup.compareAndSet(ready, next)) {
+                try {
+                    return await(next.completeAsync(() -> withTables(source), background));
+                } catch (RejectedExecutionException e) {
+                    next.completeExceptionally(e);
+                    return await(next);
+                }
+            }
+            ready = setup.get();
+        }
+        return await(ready);
+    }
+
+    private DataSource await(CompletableFuture<DataSource> ready) {
+        try {
+            return ready.get(SETUP_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof MpregException known
+                    ? MpregException.of(
+                            known.code(),
+                            String.valueOf(known.getMessage()),
+                            known.details(),
+                            known.getCause())
+                    : failures.error(ErrorCode.STORAGE, "has failed: " + e.getCause(), e);
+        } catch (TimeoutException e) {
+            throw failures.error(
+                    ErrorCode.TIMED_OUT,
+                    "has not answered within "
+                            + SETUP_TIMEOUT_S
+                            + " s; its pool needs a spare connection for checking the tables",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failures.error(
+                    ErrorCode.CANCELLED, "was not ready when the thread was interrupted", e);
+        }
+    }
+
+    @SuppressWarnings("BanJNDI") // the name comes from the application's own configuration
+    private DataSource lookUp() {
+        Object bound;
+        try {
+            bound = InitialContext.doLookup(name);
+        } catch (NamingException e) {
+            // A name below java:comp may be visible only to the component that sends.
+            bound = found;
+            if (bound == null) {
+                throw failures.misconfigured(
+                        "does not exist ("
+                                + e
+                                + "); give the JNDI name of the application's data source",
+                        e);
+            }
+        }
+        if (bound instanceof DataSource source) {
+            found = source;
+            return source;
+        }
+        throw failures.misconfigured(
+                "is not a javax.sql.DataSource; give the JNDI name of the application's data source",
+                null);
+    }
+
+    private DataSource withTables(DataSource source) {
+        try (Connection connection = source.getConnection()) {
+            connection.setAutoCommit(true);
+            dialect = Dialect.of(connection);
+            ensure(
+                    connection,
+                    "MPREG_OUTBOX",
+                    "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, BODY");
+            ensure(connection, "MPREG_INBOX", "ID, RECEIVER, EXPIRES");
+            return source;
+        } catch (SQLException e) {
+            throw failures.translate(e, dialect);
+        }
+    }
+
+    private void ensure(Connection connection, String table, String columns) throws SQLException {
+        Optional<SQLException> missing = probe(connection, table, columns);
+        if (missing.isEmpty()) {
+            return;
+        }
+        if (dialect == Dialect.OTHER) {
+            throw failures.noTables(missing.get(), dialect);
+        }
+        try (Statement statement = connection.createStatement()) {
+            for (String ddl : dialect.create(table)) {
+                statement.execute(ddl);
+            }
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "created table {0} in data source ''{1}''",
+                    table,
+                    name);
+        } catch (SQLException e) {
+            // Another server may have created it meanwhile.
+            if (probe(connection, table, columns).isPresent()) {
+                e.addSuppressed(missing.get());
+                throw failures.noTables(e, dialect);
+            }
+        }
+    }
+
+    /** Returns the error that a query of the columns causes, if any. */
+    private static Optional<SQLException> probe(Connection connection, String table, String columns)
+            throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT " + columns + " FROM " + table + " WHERE 1 = 0");
+            return Optional.empty();
+        } catch (SQLException e) {
+            if (!SqlFailures.isSchemaError(e)) {
+                throw e;
+            }
+            return Optional.of(e);
+        }
+    }
+}

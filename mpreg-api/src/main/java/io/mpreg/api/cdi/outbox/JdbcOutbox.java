@@ -1,0 +1,177 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.config.TransactionSettings;
+import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.client.ClientThreads;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The outbox and inbox of one application.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class JdbcOutbox {
+
+    private static final System.Logger LOG = System.getLogger(JdbcOutbox.class.getName());
+    private static final long HOLD_MS = 1000;
+    private static final long HOUSEKEEPING_MS = 60_000;
+
+    private final NodeTracker node;
+    private final ClientThreads threads;
+    private final Database database;
+    private final OutboxTable table;
+    private final InboxTable inbox;
+    private final OutboxRelay relay;
+    private final RelayLoop loop;
+    private final AtomicBoolean running = new AtomicBoolean();
+
+    /**
+     * Whether the node has failed to answer since the last relayed batch. Senders do not wait for
+     * it then.
+     */
+    private volatile boolean silent;
+
+    // Only the relay's thread uses these.
+    private long nextRelease;
+    private long nextPurge;
+    private long nextCount;
+    private long stuck;
+
+    /** Creates the outbox in the data source with the given JNDI name, without touching it. */
+    public JdbcOutbox(String dataSource, NodeTracker node, InstantSource clock) {
+        Application application = node.application();
+        TransactionSettings settings = application.settings().transactions();
+        this.node = node;
+        this.threads = application.threads();
+        this.database = new Database(dataSource, this::runApart);
+        this.table = new OutboxTable(RowOwner.of(application), clock, settings.takeover());
+        this.inbox = new InboxTable(clock, settings.retention());
+        this.relay = new OutboxRelay(database, table);
+        this.loop = new RelayLoop(application.context(), this::step);
+        this.nextRelease = threads.millis();
+        this.nextPurge = nextRelease;
+        this.nextCount = nextRelease + HOUSEKEEPING_MS;
+    }
+
+    private void runApart(Runnable work) {
+        if (!threads.dedicate(work)) {
+            threads.callbacks().execute(work);
+        }
+    }
+
+    /** Starts the relay, which first sends the rows of earlier runs. */
+    public void start() {
+        if (running.compareAndSet(false, true)) {
+            runApart(loop);
+        }
+    }
+
+    /** Stops the relay. Later rows wait for the next start, or for another server. */
+    public void stop() {
+        if (running.get()) {
+            loop.stop();
+        }
+    }
+
+    /**
+     * Writes an operation in the caller's transaction.
+     *
+     * @throws MpregException if the database fails, or if the node is reachable and would never
+     *     accept the operation
+     */
+    public void add(DeferredOperation operation) {
+        try {
+            reachable().ifPresent(client -> client.check(operation));
+        } catch (MpregException e) {
+            if (OutboxRelay.isFinal(e)) {
+                throw e;
+            }
+            leaveToRelay(e);
+        }
+        database.joined(connection -> table.insert(connection, operation));
+    }
+
+    /**
+     * Wakes the relay after a commit. Invalidations are also delivered here, so that the committing
+     * thread reads no stale entry afterwards.
+     */
+    public void committed(List<DeferredOperation> invalidations) {
+        try {
+            if (!invalidations.isEmpty()) {
+                reachable().ifPresent(client -> client.deliver(invalidations));
+            }
+        } catch (MpregException e) {
+            leaveToRelay(e);
+        } finally {
+            loop.wake();
+        }
+    }
+
+    /**
+     * Records in the caller's transaction that a consumer group processes a message.
+     *
+     * @return false if it has done so before; the transaction must then be rolled back
+     */
+    public boolean claim(String queue, String group, Ulid messageId) {
+        return database.joined(connection -> inbox.insert(connection, queue, group, messageId));
+    }
+
+    private Optional<TransactionClient> reachable() {
+        return silent ? Optional.empty() : node.connectedClient().map(MpregClient::transactions);
+    }
+
+    private void leaveToRelay(MpregException failure) {
+        silent =
+                failure instanceof MpregTimeoutException
+                        || failure instanceof MpregUnavailableException;
+        LOG.log(System.Logger.Level.DEBUG, "an operation is left to the relay", failure);
+    }
+
+    private boolean step() {
+        long now = threads.millis();
+        if (now >= nextRelease) {
+            nextRelease = now + HOLD_MS;
+            relay.releaseHeld();
+        }
+        boolean more =
+                node.connectedClient()
+                        .map(client -> relay.relay(client.transactions()))
+                        .orElse(false);
+        if (more) {
+            silent = false;
+        }
+        if (now >= nextPurge) {
+            if (database.local(inbox::purge)) {
+                return true;
+            }
+            nextPurge = now + HOUSEKEEPING_MS;
+        }
+        if (now >= nextCount) {
+            nextCount = now + HOUSEKEEPING_MS;
+            reportStuck();
+        }
+        return more;
+    }
+
+    private void reportStuck() {
+        long before = stuck;
+        stuck = database.local(table::countStuck);
+        if (stuck > 0 && stuck != before) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "MPREG_OUTBOX has {0} rows that are refused or overdue; check that the node is reachable, and see their REFUSAL, DESTINATION and APPLICATION",
+                    stuck);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.mpreg.api.cdi.outbox;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The schedule of an outbox's background work: at once after a commit, and otherwise every second.
+ * It has its own thread, because slow consumers may occupy the whole managed executor.
+ *
+ * <p><b>Threads.</b> Any thread may wake or stop it.
+ */
+final class RelayLoop implements Runnable {
+
+    private static final System.Logger LOG = System.getLogger(RelayLoop.class.getName());
+    private static final long POLL_MS = 1000;
+    private static final long FIRST_RETRY_MS = 100;
+    private static final long MAX_RETRY_MS = 5000;
+    private static final long STOP_TIMEOUT_MS = 2000;
+
+    private final Executor context;
+    private final BooleanSupplier step;
+    private final BlockingQueue<Boolean> woken = new ArrayBlockingQueue<>(1);
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private boolean more;
+    private long retryMs;
+
+    /**
+     * Creates the loop.
+     *
+     * @param context runs a step in the application's context
+     * @param step does a bounded amount of work, and returns whether there may be more
+     */
+    RelayLoop(Executor context, BooleanSupplier step) {
+        this.context = context;
+        this.step = step;
+    }
+
+    void wake() {
+        woken.offer(true);
+    }
+
+    @Override
+    public void run() {
+        try {
+            boolean last = false;
+            while (!last) {
+                // A last step follows the stop, for the commits just before it.
+                last = stopping.getCount() == 0;
+                woken.clear();
+                if (!step()) {
+                    last = stopping.await(retryMs, TimeUnit.MILLISECONDS);
+                } else if (!more && stopping.getCount() > 0) {
+                    woken.poll(POLL_MS, TimeUnit.MILLISECONDS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            stopped.countDown();
+        }
+    }
+
+    private boolean step() {
+        try {
+            context.execute(() -> more = step.getAsBoolean());
+            if (retryMs > FIRST_RETRY_MS) {
+                LOG.log(System.Logger.Level.INFO, "the outbox relay works again");
+            }
+            retryMs = 0;
+            return true;
+        } catch (RuntimeException | Error e) {
+            // A single failure is usual: another server's relay may have held the same rows.
+            LOG.log(
+                    retryMs == FIRST_RETRY_MS
+                            ? System.Logger.Level.WARNING
+                            : System.Logger.Level.DEBUG,
+                    "the outbox relay keeps its rows and will try again: {0}",
+                    e.toString());
+            retryMs = Math.min(MAX_RETRY_MS, Math.max(FIRST_RETRY_MS, 2 * retryMs));
+            return false;
+        }
+    }
+
+    /** Ends the loop, and waits briefly for its last step. */
+    void stop() {
+        stopping.countDown();
+        wake();
+        try {
+            if (!stopped.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "the outbox relay is still busy; the next start sends its remaining rows");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.cdi.node.Application;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * The writer of an outbox row, named so that it recognises its rows after a restart.
+ *
+ * @param application the name of the application
+ * @param origin a digest of the way to its node: the node's addresses, or this server's host and
+ *     folder
+ */
+record RowOwner(String application, String origin) {
+
+    static RowOwner of(Application application) {
+        String way =
+                application
+                        .settings()
+                        .remote()
+                        .map(remote -> remote.urls().toString())
+                        .orElseGet(() -> host() + " " + serverFolder());
+        return new RowOwner(
+                OutboxTable.fitName(application.name()),
+                UUID.nameUUIDFromBytes(way.getBytes(StandardCharsets.UTF_8)).toString());
+    }
+
+    private static String serverFolder() {
+        return System.getProperty(
+                "server.config.dir",
+                System.getProperty("jboss.server.base.dir", System.getProperty("user.dir")));
+    }
+
+    private static String host() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return Objects.toString(System.getenv("HOSTNAME"), "");
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The outbox and inbox tables in an application's own database, and the relay from the outbox to
+ * the node. Joined transactions use it, and only an application with an outbox loads it, so JDBC
+ * may be absent. Start at {@link io.mpreg.api.cdi.outbox.JdbcOutbox}.
+ */
+@NullMarked
+package io.mpreg.api.cdi.outbox;
+
+import org.jspecify.annotations.NullMarked;

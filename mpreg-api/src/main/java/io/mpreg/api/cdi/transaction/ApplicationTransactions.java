@@ -1,0 +1,217 @@
+package io.mpreg.api.cdi.transaction;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.config.TransactionSettings;
+import io.mpreg.api.cdi.node.Application;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transactions of one application. It decides whether an operation joins, and adds it to the
+ * caller's transaction.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class ApplicationTransactions {
+
+    private static final System.Logger LOG =
+            System.getLogger(ApplicationTransactions.class.getName());
+    private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
+
+    private final NodeTracker node;
+    private final Clock clock;
+    private final OutcomeReports reports;
+    private final UnsetModeWarning warning = new UnsetModeWarning();
+    private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
+    private volatile @Nullable Jta jta;
+
+    public ApplicationTransactions(NodeTracker node, Clock clock) {
+        this.node = node;
+        this.clock = clock;
+        this.reports = new OutcomeReports(node);
+    }
+
+    /** The parts that need the application's context. */
+    private record Parts(
+            Optional<TransactionMode> mode,
+            DeferredOperations operations,
+            Optional<JdbcOutbox> outbox) {}
+
+    private Parts parts() {
+        Parts known = parts.get();
+        if (known != null) {
+            return known;
+        }
+        Application application = node.application();
+        TransactionSettings settings = application.settings().transactions();
+        try {
+            findJta();
+        } catch (MpregConfigException e) {
+            // Only an operation that must join fails for this.
+            LOG.log(System.Logger.Level.DEBUG, "transactions cannot be seen", e);
+        }
+        Parts made =
+                new Parts(
+                        settings.mode(),
+                        new DeferredOperations(application.codec(), clock),
+                        settings.outbox().map(name -> new JdbcOutbox(name, node, clock)));
+        return Objects.requireNonNullElse(parts.compareAndExchange(null, made), made);
+    }
+
+    /**
+     * Returns the transaction service. A miss is not remembered, because unmanaged threads cannot
+     * look it up.
+     */
+    @SuppressWarnings("BanJNDI") // a constant name
+    @Nullable Jta findJta() {
+        if (jta == null) {
+            try {
+                Object registry = InitialContext.doLookup(REGISTRY);
+                jta = new Jta(registry);
+            } catch (NamingException | RuntimeException e) {
+                LOG.log(System.Logger.Level.DEBUG, "no JTA on this thread: {0}", e.toString());
+            } catch (LinkageError e) {
+                throw MpregException.of(
+                        ErrorCode.BAD_CONFIGURATION,
+                        "the server has JTA, but mpreg-api.jar cannot load its classes; on WildFly, install the module.xml of this version",
+                        Map.of(),
+                        e);
+            }
+        }
+        return jta;
+    }
+
+    Optional<TransactionMode> mode() {
+        return parts().mode();
+    }
+
+    Optional<JdbcOutbox> outbox() {
+        return parts().outbox();
+    }
+
+    /** Starts the relay, and logs the start line. */
+    public void start(List<ConsumerTransaction> consumers) {
+        outbox().ifPresent(JdbcOutbox::start);
+        if (mode().orElse(null) != TransactionMode.JOIN
+                && consumers.stream().noneMatch(ConsumerTransaction::isJoining)) {
+            return;
+        }
+        Application application = node.application();
+        if (findJta() == null) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "application ''{0}'' is to join transactions, but {1} is not available: its operations take effect at once",
+                    application.name(),
+                    REGISTRY);
+            return;
+        }
+        List<String> apart =
+                consumers.stream().flatMap(one -> one.describeApart().stream()).sorted().toList();
+        LOG.log(
+                System.Logger.Level.INFO,
+                "application ''{0}'' joins JTA transactions, {1}{2}",
+                application.name(),
+                application
+                        .settings()
+                        .transactions()
+                        .outbox()
+                        .map(name -> "with outbox and inbox in " + name)
+                        .orElse("with prepared messages and no outbox"),
+                apart.isEmpty()
+                        ? ""
+                        : "; these consumers run apart, so a redelivery may repeat their work: "
+                                + String.join(", ", apart));
+    }
+
+    /** Stops the relay. */
+    public void stop() {
+        Parts known = parts.get();
+        if (known != null) {
+            known.outbox().ifPresent(JdbcOutbox::stop);
+        }
+    }
+
+    /**
+     * Returns whether an operation of the calling thread waits for a commit.
+     *
+     * @param chosen the mode of the message or injection point; null for the application's
+     */
+    public boolean joins(@Nullable TransactionMode chosen) {
+        if (chosen == null && mode().isEmpty()) {
+            warnIfUnset(null);
+            return false;
+        }
+        return isActive(chosen);
+    }
+
+    /** Works like {@link #joins}, but never warns. */
+    public boolean isActive(@Nullable TransactionMode chosen) {
+        if ((chosen != null ? chosen : mode().orElse(null)) != TransactionMode.JOIN) {
+            return false;
+        }
+        Jta service = findJta();
+        return service != null && service.inTransaction();
+    }
+
+    /**
+     * Warns once if there is a transaction and the application has chosen no mode.
+     *
+     * @param place the method to name; null for the caller
+     */
+    public void warnIfUnset(@Nullable Method place) {
+        Jta service = warning.isDue() && mode().isEmpty() ? jta : null;
+        if (service != null && service.inTransaction()) {
+            warning.log(node.application().name(), place);
+        }
+    }
+
+    /** Adds an operation to the caller's transaction, after {@link #joins} has returned true. */
+    public <T extends DeferredOperation> T defer(Function<DeferredOperations, T> create) {
+        Jta service = Objects.requireNonNull(jta);
+        Parts known = parts();
+        T operation = create.apply(known.operations());
+        service.work(
+                        this,
+                        () ->
+                                known.outbox().isPresent()
+                                        ? new OutboxWork(known.outbox().get())
+                                        : new PreparedWork(
+                                                known.operations().nextId(),
+                                                node,
+                                                reports,
+                                                service::markForRollback))
+                .add(operation);
+        return operation;
+    }
+
+    /**
+     * Adds an invalidation to the caller's transaction. One that cannot commit changes no data, and
+     * needs none.
+     */
+    public void deferInvalidation(String region, DeferredOperation.Scope scope, String selector) {
+        if (!Objects.requireNonNull(jta).isDoomed()) {
+            defer(operations -> operations.invalidate(region, scope, selector));
+        }
+    }
+
+    /** Keeps the caller's transaction from committing, after {@link #joins} has returned true. */
+    public void markForRollback() {
+        Objects.requireNonNull(jta).markForRollback();
+    }
+}

@@ -1,0 +1,113 @@
+package io.mpreg.api.cdi.transaction;
+
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.Refusal;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The transaction that MPREG begins around each call of one consumer method. The inbox row, the
+ * method's work and its sends are one commit.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class ConsumerTransaction {
+
+    private static final System.Logger LOG = System.getLogger(ConsumerTransaction.class.getName());
+
+    private final ApplicationTransactions transactions;
+    private final String name;
+    private final Optional<TransactionMode> chosen;
+    private volatile Optional<String> apart;
+
+    public ConsumerTransaction(
+            ApplicationTransactions transactions,
+            Bean<?> bean,
+            AnnotatedType<?> type,
+            AnnotatedMethod<?> method) {
+        this.transactions = transactions;
+        this.name = DefinitionErrors.name(method.getJavaMember());
+        this.chosen =
+                Optional.ofNullable(method.getAnnotation(MpregTransactions.class))
+                        .map(MpregTransactions::value);
+        this.apart =
+                chosen.filter(TransactionMode.IGNORE::equals)
+                        .map(TransactionMode::name)
+                        .or(() -> Demarcation.whyApart(bean, type, method));
+    }
+
+    boolean isJoining() {
+        return (chosen.isPresent() ? chosen : transactions.mode()).orElse(null)
+                == TransactionMode.JOIN;
+    }
+
+    Optional<String> describeApart() {
+        return apart.map(reason -> name + " (" + reason + ")");
+    }
+
+    /** Returns whether the method is to be called through {@link #run}. */
+    public boolean applies() {
+        return isJoining() && apart.isEmpty() && transactions.findJta() != null;
+    }
+
+    /**
+     * Calls the method in a new transaction, unless the inbox has the message.
+     *
+     * @return the method's own rejection, for which the transaction was rolled back; empty if the
+     *     work has committed, now or earlier
+     * @throws Exception if the method or the commit fails, or the transaction is marked for
+     *     rollback
+     */
+    public Optional<Refusal> run(
+            Delivery<Object> delivery, String group, DeliveryListener<Object> method)
+            throws Exception {
+        TransactedDelivery transacted = new TransactedDelivery(delivery);
+        try {
+            Objects.requireNonNull(transactions.findJta())
+                    .transact(
+                            () -> {
+                                Optional<JdbcOutbox> outbox = transactions.outbox();
+                                if (outbox.isPresent()
+                                        && !outbox.get()
+                                                .claim(
+                                                        delivery.queue(),
+                                                        group,
+                                                        delivery.messageId())) {
+                                    LOG.log(
+                                            System.Logger.Level.INFO,
+                                            "{0} skips message {1}, which is in the inbox",
+                                            name,
+                                            delivery.messageId());
+                                    return false;
+                                }
+                                method.onDelivery(transacted);
+                                return transacted.finish().isEmpty();
+                            });
+        } catch (Exception e) {
+            if (Jta.isNesting(e)) {
+                apart = Optional.of("its own UserTransaction");
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} begins its own UserTransaction and runs apart from now on; declare that with @MpregTransactions(IGNORE)",
+                        name);
+                return Optional.of(Refusal.release());
+            }
+            if (transacted.finish().isEmpty()) {
+                throw e;
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    name + " has failed after rejecting message " + delivery.messageId(),
+                    e);
+        }
+        return transacted.finish();
+    }
+}

@@ -1,0 +1,79 @@
+package io.mpreg.api.cdi.transaction;
+
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The reading of a consumer method's transaction annotations. They are matched by name, because JTA
+ * and EJB may be absent.
+ */
+final class Demarcation {
+
+    private static final Set<String> APART = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");
+
+    private Demarcation() {}
+
+    /**
+     * Returns the reason why a method cannot run in a transaction that MPREG begins, if there is
+     * one.
+     */
+    static Optional<String> whyApart(
+            Bean<?> bean, AnnotatedType<?> type, AnnotatedMethod<?> method) {
+        if (CompletionStage.class.isAssignableFrom(method.getJavaMember().getReturnType())) {
+            return Optional.of("returns a stage");
+        }
+        List<Annotation> annotations = new ArrayList<>(method.getAnnotations());
+        annotations.addAll(type.getAnnotations());
+        annotations.addAll(method.getDeclaringType().getAnnotations());
+        bean.getStereotypes()
+                .forEach(stereotype -> annotations.addAll(List.of(stereotype.getAnnotations())));
+        if (find(annotations, "jakarta.ejb.Asynchronous").isPresent()
+                || find(annotations, "jakarta.enterprise.concurrent.Asynchronous").isPresent()) {
+            return Optional.of("@Asynchronous");
+        }
+        Optional<String> declared =
+                value(annotations, "jakarta.transaction.Transactional")
+                        .or(() -> value(annotations, "jakarta.ejb.TransactionAttribute"));
+        if (declared.isPresent()) {
+            return declared.filter(APART::contains);
+        }
+        boolean beanManaged =
+                value(annotations, "jakarta.ejb.TransactionManagement")
+                                .filter("BEAN"::equals)
+                                .isPresent()
+                        || type.getFields().stream()
+                                .anyMatch(
+                                        field ->
+                                                field.getBaseType()
+                                                        .getTypeName()
+                                                        .equals(
+                                                                "jakarta.transaction.UserTransaction"));
+        return beanManaged ? Optional.of("its own UserTransaction") : Optional.empty();
+    }
+
+    private static Optional<Annotation> find(List<Annotation> annotations, String name) {
+        return annotations.stream()
+                .filter(one -> one.annotationType().getName().equals(name))
+                .findFirst();
+    }
+
+    private static Optional<String> value(List<Annotation> annotations, String name) {
+        return find(annotations, name).map(Demarcation::value);
+    }
+
+    private static String value(Annotation annotation) {
+        try {
+            return String.valueOf(
+                    annotation.annotationType().getMethod("value").invoke(annotation));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + annotation, e);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.mpreg.api.cdi.transaction;
+
+import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.transaction.DeferredOperation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The operations of a transaction as rows of the outbox. */
+final class OutboxWork implements JoinedWork {
+
+    /**
+     * The most invalidations that the committing thread delivers. The relay delivers the others.
+     */
+    private static final int MAX_INVALIDATIONS = 1000;
+
+    private final JdbcOutbox outbox;
+    private final List<DeferredOperation> invalidations = new ArrayList<>();
+
+    OutboxWork(JdbcOutbox outbox) {
+        this.outbox = outbox;
+    }
+
+    @Override
+    public void add(DeferredOperation operation) {
+        outbox.add(operation);
+        if (operation instanceof DeferredOperation.Invalidate
+                && invalidations.size() < MAX_INVALIDATIONS) {
+            invalidations.add(operation);
+        }
+    }
+
+    @Override
+    public void beforeCommit() {
+        // The rows commit with the application's.
+    }
+
+    @Override
+    public void ended(Outcome outcome) {
+        if (outcome == Outcome.COMMITTED) {
+            outbox.committed(invalidations);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.mpreg.api.cdi.transaction;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The description of a consumer's failure, without the wrappers of the server. */
+public final class RootCause {
+
+    private static final int MAX_DEPTH = 32;
+    private static final int MAX_OUTER_LENGTH = 200;
+    private static final List<String> WRAPPERS =
+            List.of(
+                    "jakarta.transaction.",
+                    "jakarta.ejb.",
+                    "jakarta.persistence.",
+                    "java.lang.reflect.");
+
+    private RootCause() {}
+
+    /**
+     * Returns the message of the root cause, after the message of the application's own exception
+     * if that has another.
+     */
+    public static String describe(Throwable failure) {
+        List<Throwable> causes = chain(failure);
+        String root = message(causes.get(causes.size() - 1));
+        String outer = failure.getMessage();
+        if (outer == null || isWrapper(failure)) {
+            return root;
+        }
+        if (outer.length() > MAX_OUTER_LENGTH) {
+            // A dead letter keeps only the beginning of a long reason.
+            return root;
+        }
+        return outer.contains(root) ? outer : outer + ": " + root;
+    }
+
+    /**
+     * Returns a failure and its causes. WildFly reports the cause of a failed commit as suppressed.
+     */
+    static List<Throwable> chain(Throwable failure) {
+        List<Throwable> causes = new ArrayList<>();
+        Throwable next = failure;
+        while (next != null && causes.size() < MAX_DEPTH) {
+            causes.add(next);
+            next =
+                    next.getCause() == null && isWrapper(next) && next.getSuppressed().length > 0
+                            ? next.getSuppressed()[0]
+                            : next.getCause();
+        }
+        return causes;
+    }
+
+    private static boolean isWrapper(Throwable failure) {
+        for (Class<?> type = failure.getClass(); type != null; type = type.getSuperclass()) {
+            if (WRAPPERS.stream().anyMatch(type.getName()::startsWith)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String message(Throwable failure) {
+        return Objects.toString(failure.getMessage(), failure.getClass().getName());
+    }
+}

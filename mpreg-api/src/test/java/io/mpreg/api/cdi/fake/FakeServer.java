@@ -1,0 +1,245 @@
+package io.mpreg.api.cdi.fake;
+
+import jakarta.annotation.Priority;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.UserTransaction;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.naming.Context;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
+import javax.naming.spi.InitialContextFactory;
+import javax.sql.DataSource;
+
+/**
+ * The JNDI, JTA and data source of a server, over an embedded database. A transaction has one
+ * connection.
+ */
+public final class FakeServer implements AutoCloseable {
+
+    public static final String DATA_SOURCE = "jdbc/app";
+    private static final Map<String, Object> NAMES = new ConcurrentHashMap<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // each server has its own transactions
+    private final ThreadLocal<Transaction> current = new ThreadLocal<>();
+
+    private final String url;
+    public final UserTransaction transaction = Partial.of(UserTransaction.class, this);
+    private final TransactionSynchronizationRegistry registry =
+            Partial.of(TransactionSynchronizationRegistry.class, this);
+
+    /** The source of physical connections. */
+    public volatile Callable<Connection> pool;
+
+    public volatile boolean enlists = true;
+
+    /** Starts a server with an empty database, {@code h2} or {@code derby}. */
+    public FakeServer(String database) {
+        System.setProperty("derby.stream.error.method", "java.io.OutputStream.nullOutputStream");
+        url =
+                database.equals("h2")
+                        ? "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"
+                        : "jdbc:derby:memory:" + UUID.randomUUID() + ";create=true";
+        pool = this::connect;
+        NAMES.put("java:comp/UserTransaction", transaction);
+        NAMES.put("java:comp/TransactionSynchronizationRegistry", registry);
+        NAMES.put(DATA_SOURCE, Partial.of(DataSource.class, this));
+        System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Naming.class.getName());
+    }
+
+    public Connection connect() throws SQLException {
+        return DriverManager.getConnection(url);
+    }
+
+    /**
+     * Runs a statement, within the thread's transaction if it has one, and returns the first column
+     * of its result.
+     */
+    public List<String> sql(String sql) throws Exception {
+        try (Connection connection = getConnection();
+                Statement statement = connection.createStatement()) {
+            List<String> values = new ArrayList<>();
+            if (statement.execute(sql)) {
+                try (ResultSet rows = statement.getResultSet()) {
+                    while (rows.next()) {
+                        values.add(rows.getString(1));
+                    }
+                }
+            }
+            return values;
+        }
+    }
+
+    /** Runs an action during the commit, as a JPA flush does. */
+    public void atFlush(Runnable action) {
+        registerInterposedSynchronization(
+                new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {
+                        action.run();
+                    }
+
+                    @Override
+                    public void afterCompletion(int status) {}
+                });
+    }
+
+    Connection getConnection() throws Exception {
+        Transaction now = current.get();
+        if (now == null || !enlists) {
+            return pool.call();
+        }
+        if (now.connection == null) {
+            now.connection = pool.call();
+            now.connection.setAutoCommit(false);
+        }
+        return (Connection)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {Connection.class},
+                        (proxy, method, arguments) -> {
+                            try {
+                                return method.getName().equals("close")
+                                        ? null
+                                        : method.invoke(now.connection, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw e.getCause();
+                            }
+                        });
+    }
+
+    void begin() throws NotSupportedException {
+        if (current.get() != null) {
+            throw new NotSupportedException("nested");
+        }
+        current.set(new Transaction());
+    }
+
+    void commit() throws Exception {
+        Transaction now = current.get();
+        try {
+            for (int i = 0; i < now.callbacks.size(); i++) {
+                now.callbacks.get(i).beforeCompletion();
+            }
+            if (now.status != Status.STATUS_ACTIVE) {
+                throw new IllegalStateException("marked");
+            }
+        } catch (RuntimeException e) {
+            rollback();
+            throw (RollbackException) new RollbackException("could not commit").initCause(e);
+        }
+        end(Status.STATUS_COMMITTED);
+    }
+
+    void rollback() throws SQLException {
+        end(Status.STATUS_ROLLEDBACK);
+    }
+
+    /** Ends the thread's transaction with a status. */
+    public void end(int status) throws SQLException {
+        Transaction now = current.get();
+        try (Connection connection = now.connection) {
+            if (connection != null && status == Status.STATUS_COMMITTED) {
+                connection.commit();
+            } else if (connection != null) {
+                connection.rollback();
+            }
+            now.status = status;
+            now.callbacks.forEach(callback -> callback.afterCompletion(status));
+        } finally {
+            current.remove();
+        }
+    }
+
+    void setRollbackOnly() {
+        current.get().status = Status.STATUS_MARKED_ROLLBACK;
+    }
+
+    int getStatus() {
+        return current.get() == null ? Status.STATUS_NO_TRANSACTION : current.get().status;
+    }
+
+    int getTransactionStatus() {
+        return getStatus();
+    }
+
+    Object getResource(Object key) {
+        return current.get().resources.get(key);
+    }
+
+    void putResource(Object key, Object value) {
+        current.get().resources.put(key, value);
+    }
+
+    void registerInterposedSynchronization(Synchronization callback) {
+        current.get().callbacks.add(callback);
+    }
+
+    @Override
+    public void close() {
+        System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+        NAMES.clear();
+    }
+
+    private static final class Transaction {
+        final List<Synchronization> callbacks = new ArrayList<>();
+        final Map<Object, Object> resources = new HashMap<>();
+        int status = Status.STATUS_ACTIVE;
+        Connection connection;
+    }
+
+    /** The JNDI provider. */
+    public static final class Naming implements InitialContextFactory {
+        @Override
+        public Context getInitialContext(Hashtable<?, ?> environment) {
+            return Partial.of(Context.class, this);
+        }
+
+        Object lookup(String name) throws NamingException {
+            return Optional.ofNullable(NAMES.get(name))
+                    .orElseThrow(() -> new NameNotFoundException(name));
+        }
+    }
+
+    /** The interceptor of {@code @Transactional}, for the type REQUIRED. */
+    @Interceptor
+    @Transactional
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE + 200)
+    public static class Required {
+        @AroundInvoke
+        Object around(InvocationContext call) throws Exception {
+            UserTransaction own = (UserTransaction) NAMES.get("java:comp/UserTransaction");
+            if (own.getStatus() != Status.STATUS_NO_TRANSACTION) {
+                return call.proceed();
+            }
+            own.begin();
+            try {
+                return call.proceed();
+            } finally {
+                own.commit();
+            }
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package io.mpreg.api.cdi.joining;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.MpregConsumer;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Singleton;
+import jakarta.transaction.Status;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.UserTransaction;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Consumer methods in the transaction that MPREG begins. Every delivery here has the same message
+ * id.
+ */
+class TransactedConsumerTest extends TransactionFixture {
+
+    @Singleton
+    static class Billing {
+        DeliveryListener<Integer> work;
+
+        @Transactional
+        @MpregConsumer(queue = "orders")
+        public void bill(Delivery<Integer> order) throws Exception {
+            work.onDelivery(order);
+        }
+    }
+
+    @Singleton
+    static class Apart {
+        @Transactional(Transactional.TxType.REQUIRES_NEW)
+        @MpregConsumer(queue = "a")
+        public void fresh(int order) {}
+
+        @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+        @MpregConsumer(queue = "a")
+        public void none(int order) {}
+
+        @MpregTransactions(TransactionMode.IGNORE)
+        @MpregConsumer(queue = "a")
+        public void ignoring(int order) {}
+
+        @MpregConsumer(queue = "a")
+        public CompletionStage<Integer> later(int order) {
+            return CompletableFuture.completedFuture(order);
+        }
+    }
+
+    @Singleton
+    static class BeanManaged {
+        UserTransaction own;
+
+        @MpregConsumer(queue = "a")
+        public void manual(int order) {}
+    }
+
+    @Singleton
+    static class Delegating {
+        Callable<?> work;
+
+        @MpregConsumer(queue = "orders")
+        public void bill(int order) throws Exception {
+            work.call();
+        }
+    }
+
+    private void startBilling() throws Exception {
+        server.sql("CREATE TABLE INVOICES (ID INT)");
+        start(OUTBOX, Billing.class);
+        node.awaitRegistration();
+    }
+
+    /** Delivers to a method that writes an invoice first, and returns the settlement. */
+    private String deliver(DeliveryListener<Integer> then) throws Exception {
+        container.select(Billing.class).get().work =
+                order -> {
+                    server.sql("INSERT INTO INVOICES VALUES (1)");
+                    then.onDelivery(order);
+                };
+        return deliver();
+    }
+
+    private String deliver() throws Exception {
+        node.queues.deliver("orders", Payload.json("1"));
+        return node.queues.awaitSettlement();
+    }
+
+    private void assertOnlyARedeliveryDoesTheWork() throws Exception {
+        assertThat(server.sql("SELECT ID FROM INVOICES")).isEmpty();
+        assertThat(deliver(order -> {})).isEqualTo("ack 1");
+        assertThat(server.sql("SELECT ID FROM INVOICES")).hasSize(1);
+    }
+
+    @Test
+    void aRedeliveryIsAcknowledgedWithoutRepeatingTheWork() throws Exception {
+        startBilling();
+        assertThat(deliver(order -> mpreg.queues().send("mail", 7))).isEqualTo("ack 1");
+        assertThat(deliver()).isEqualTo("ack 1");
+        assertThat(server.sql("SELECT ID FROM INVOICES")).hasSize(1);
+        assertThat(atNode.awaitDelivery()).isEqualTo("mail 7");
+    }
+
+    @Test
+    void aCheckedExceptionRollsBack() throws Exception {
+        startBilling();
+        assertThat(
+                        deliver(
+                                order -> {
+                                    throw new IOException(
+                                            "cannot print", new IllegalStateException("no paper"));
+                                }))
+                .isEqualTo("nack 1 cannot print: no paper");
+        assertOnlyARedeliveryDoesTheWork();
+    }
+
+    @Test
+    void aRollbackMarkBringsTheMessageBack() throws Exception {
+        startBilling();
+        assertThat(deliver(order -> server.transaction.setRollbackOnly()))
+                .startsWith("nack")
+                .contains("marked for rollback");
+        assertOnlyARedeliveryDoesTheWork();
+    }
+
+    @Test
+    void aFailedCommitNamesItsRootCauseDespiteAnEarlyAcknowledgement() throws Exception {
+        startBilling();
+        DeliveryListener<Integer> work =
+                order -> {
+                    order.ack();
+                    server.atFlush(
+                            () -> {
+                                throw new IllegalStateException(
+                                        "flush", new SQLException("duplicate key"));
+                            });
+                };
+        assertThat(deliver(work)).isEqualTo("nack 1 duplicate key");
+        assertOnlyARedeliveryDoesTheWork();
+    }
+
+    @Test
+    void aRejectionByTheMethodRollsBack() throws Exception {
+        startBilling();
+        assertThat(deliver(order -> order.nack("later"))).isEqualTo("nack 1 later");
+        assertOnlyARedeliveryDoesTheWork();
+    }
+
+    @Test
+    void theStartLineNamesTheMethodsThatRunApart() throws Exception {
+        start(JOIN, Billing.class, Apart.class, BeanManaged.class);
+        assertThat(log)
+                .filteredOn(line -> line.contains("joins JTA"))
+                .singleElement()
+                .asString()
+                .containsSubsequence(
+                        "fresh",
+                        "REQUIRES_NEW",
+                        "ignoring",
+                        "IGNORE",
+                        "later",
+                        "stage",
+                        "none",
+                        "NOT_SUPPORTED",
+                        "manual",
+                        "UserTransaction")
+                .doesNotContain("Billing");
+    }
+
+    @Test
+    void aMethodThatTurnsOutToBeginATransactionRunsApart() throws Exception {
+        start(JOIN, Delegating.class);
+        node.awaitRegistration();
+        container.select(Delegating.class).get().work =
+                () -> {
+                    committed(() -> mpreg.queues().send("q", 1));
+                    return null;
+                };
+        assertThat(deliver()).isEqualTo("release 1");
+        assertThat(deliver()).isEqualTo("ack 1");
+        assertThat(atNode.delivered).containsExactly("q 1");
+    }
+
+    @Test
+    void withoutJoinNoTransactionIsBegun() throws Exception {
+        start(Map.of(), Delegating.class);
+        node.awaitRegistration();
+        container.select(Delegating.class).get().work =
+                () ->
+                        assertThat(server.transaction.getStatus())
+                                .isEqualTo(Status.STATUS_NO_TRANSACTION);
+        assertThat(deliver()).isEqualTo("ack 1");
+    }
+}
