@@ -30,7 +30,9 @@ import io.mpreg.api.transaction.TransactionClient;
  *
  * <p><b>Threads.</b> Thread-safe.
  *
- * <p><b>Transactions.</b> No operation joins the caller's transaction.
+ * <p><b>Transactions.</b> With {@link io.mpreg.api.jta.TransactionMode#JOIN}, the sends,
+ * publications, cache invalidations and durable calls of an injected client take effect with the
+ * commit of the caller's transaction.
  *
  * <p><b>Failure.</b> Operations fail with an {@link MpregException}, which carries a code. An
  * injected client may be used before its node is up: an operation then waits for {@code

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe; the first settlement counts.
  *
- * <p><b>Transactions.</b> A settlement does not join the caller's transaction, and a rollback does
- * not undo it.
+ * <p><b>Transactions.</b> In the transaction that MPREG begins for an {@link MpregConsumer} method,
+ * an acknowledgement waits for the commit and a rejection rolls back; their stages complete at
+ * once. Elsewhere a rollback does not undo a settlement.
  *
  * @param <T> the type of the body
  * @since 0.1

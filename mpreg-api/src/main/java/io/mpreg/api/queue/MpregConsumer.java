@@ -21,8 +21,9 @@ import java.lang.annotation.Target;
  * <p><b>Threads.</b> Up to {@link #concurrency} calls run at a time, each with a request context
  * and the message's {@linkplain io.mpreg.api.Correlation correlation id}.
  *
- * <p><b>Transactions.</b> The acknowledgement follows the method's own transaction and is not part
- * of it. A crash between the two causes a redelivery.
+ * <p><b>Transactions.</b> With {@link io.mpreg.api.jta.TransactionMode#JOIN}, the method runs in a
+ * transaction that MPREG begins, and the acknowledgement follows the commit. A crash between the
+ * two causes a redelivery, which the inbox skips if {@code mpreg.client.outbox} is set.
  *
  * <p><b>Failure.</b> An exception rejects the message for redelivery. An invalid annotation keeps
  * the application from starting.

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Listeners run on threads of the server or the remote client, one
  * delivery at a time for each consumer.
  *
- * <p><b>Transactions.</b> No operation joins the caller's transaction. A rollback does not undo a
- * send.
+ * <p><b>Transactions.</b> With {@link io.mpreg.api.jta.TransactionMode#JOIN}, a send of an injected
+ * client takes effect with the caller's commit. Other operations act at once.
  *
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#NOT_FOUND} for a missing queue, {@link
  * io.mpreg.api.ErrorCode#LIMIT_REACHED} if a full queue refuses a message, {@link

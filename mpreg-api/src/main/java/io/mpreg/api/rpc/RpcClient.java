@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * return the stage instead.
  *
  * <p><b>Transactions.</b> The caller's transaction is not propagated, and a rollback does not undo
- * a call.
+ * a call. With {@link io.mpreg.api.jta.TransactionMode#JOIN}, {@link #submit} on an injected client
+ * takes effect with the caller's commit.
  *
  * <p><b>Failure.</b> An invalid graph fails the request with {@link
  * io.mpreg.api.ErrorCode#BAD_GRAPH} before anything runs. A failed command does not fail the

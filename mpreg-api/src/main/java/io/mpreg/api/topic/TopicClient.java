@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. Listeners run on the server's threads,
  * one message of a subscription at a time.
  *
+ * <p><b>Transactions.</b> With {@link io.mpreg.api.jta.TransactionMode#JOIN}, a publication of an
+ * injected client takes effect with the caller's commit.
+ *
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} for an invalid topic or pattern,
  * {@link io.mpreg.api.ErrorCode#FORBIDDEN} for a topic below {@code mpreg.}.
  *

@@ -13,13 +13,17 @@ import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.cdi.MpregExtension;
+import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryNode;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.transaction.DeferredOperation;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainer;
@@ -93,7 +97,7 @@ class EveryMemberActsTest {
                     if (name.equals("observe")) {
                         method.params().get(0).add(annotation);
                     }
-                } else if (name.equals("run")) {
+                } else if (name.equals("run") && !(annotation instanceof MpregTransactions)) {
                     method.add(annotation);
                 }
             }
@@ -130,6 +134,9 @@ class EveryMemberActsTest {
     }
 
     private static Object value(Method member, String text) {
+        if (member.getReturnType() == TransactionMode.class) {
+            return text.equals("base") ? TransactionMode.JOIN : TransactionMode.IGNORE;
+        }
         if (member.getDefaultValue() instanceof Boolean flag) {
             return !flag;
         }
@@ -177,6 +184,17 @@ class EveryMemberActsTest {
                         MpregServices.proxy(
                                 container.select(MpregClient.class).get(), Api.class, service);
                 assertThatThrownBy(() -> api.run("x")).isInstanceOf(MpregRpcException.class);
+            } else if (annotation instanceof MpregTransactions) {
+                try (FakeServer server = new FakeServer("h2")) {
+                    server.transaction.begin();
+                    container
+                            .select(MpregClient.class, annotation)
+                            .get()
+                            .cache("r")
+                            .invalidate("k");
+                }
+                // The operation's id differs with each run.
+                calls.removeIf(DeferredOperation.class::isInstance);
             } else if (annotation instanceof Region) {
                 container.select(CacheClient.class, annotation).get().contains("x");
             } else if (annotation instanceof MpregCached || annotation instanceof MpregInvalidate) {
