@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record SqlFailures(String name) {
 
     private static final int MAX_CAUSES = 20;
+    private static final String H2_NO_RIGHTS = "90096";
 
     /** The SQL states of a read-only database: standard, Derby's two, and H2's. */
     private static final Set<String> READ_ONLY = Set.of("25006", "25502", "25503", "90097");
@@ -37,7 +38,9 @@ record SqlFailures(String name) {
 
     /** Returns whether a table, a column or a privilege is missing. */
     static boolean isSchemaError(SQLException failure) {
-        return state(failure).startsWith("42") || state(failure).startsWith("S000");
+        return state(failure).startsWith("42")
+                || state(failure).startsWith("S000")
+                || state(failure).equals(H2_NO_RIGHTS);
     }
 
     private static String state(SQLException failure) {
