@@ -130,6 +130,9 @@
                   </filterset>
                 </copy>
                 <copy file="${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar" tofile="${server}/mpreg/mpreg-api.jar"/>
+                <!-- The drivers of the data sources that test applications define. -->
+                <copy file="${com.h2database:h2:jar}" todir="${server}/mpreg"/>
+                <copy file="${org.postgresql:postgresql:jar}" todir="${server}/mpreg"/>
               </target>
             </configuration>
           </execution>

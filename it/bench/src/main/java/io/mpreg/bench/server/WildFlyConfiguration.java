@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class WildFlyConfiguration {
 
     private static final String UNUSED =
-            "(batch.jberet|bean-validation|core-management|discovery|ee-security|elytron-oidc-client|jdr|jsf"
+            "(batch.jberet|core-management|discovery|ee-security|elytron-oidc-client|jdr|jsf"
                     + "|mail|metrics|microprofile.jwt-smallrye|pojo|sar|security.manager|webservices)";
 
     private static final String DRIVER_MODULE =
