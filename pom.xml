@@ -40,6 +40,7 @@
     <!-- Bundled in the EAR; each has its line in docs/design-decisions.md -->
     <caffeine.version>3.2.4</caffeine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jgroups.version>5.5.7.Final</jgroups.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <!-- Tests -->
@@ -156,6 +157,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jgroups</groupId>
+        <artifactId>jgroups</artifactId>
+        <version>${jgroups.version}</version>
       </dependency>
 
       <dependency>

@@ -37,6 +37,16 @@
     <url-pattern>/ws</url-pattern>
   </filter-mapping>
 
+  <filter>
+    <filter-name>fabric</filter-name>
+    <filter-class>io.mpreg.web.endpoint.FabricFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>fabric</filter-name>
+    <url-pattern>/fabric</url-pattern>
+  </filter-mapping>
+
   <servlet>
     <servlet-name>ticket</servlet-name>
     <servlet-class>io.mpreg.web.security.TicketServlet</servlet-class>

@@ -3,6 +3,10 @@ package io.mpreg.ejb;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.ejb.cluster.Dialler;
+import io.mpreg.ejb.cluster.Fabric;
+import io.mpreg.ejb.cluster.FabricAcceptor;
+import io.mpreg.ejb.cluster.FabricSettings;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.health.NodeVitals;
@@ -14,6 +18,7 @@ import io.mpreg.ejb.storage.LocalVitals;
 import io.mpreg.ejb.storage.StorageInUseException;
 import io.mpreg.ejb.storage.StorageOpening;
 import io.mpreg.ejb.storage.StorageProbe;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.Tickets;
 import io.mpreg.engine.node.LocalNode;
 import jakarta.annotation.PostConstruct;
@@ -31,6 +36,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.util.Locale;
+import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +58,7 @@ public class NodeBean {
     private @Nullable LocalNode node;
     private @Nullable BridgePublication bridge;
     private @Nullable EndpointWatch watch;
+    private @Nullable Fabric fabric;
 
     @Resource ManagedThreadFactory threads;
     @Inject RunningNode running;
@@ -60,6 +67,8 @@ public class NodeBean {
     @Inject NodeVitals vitals;
     @Inject SessionAcceptor door;
     @Inject TicketIssuer office;
+    @Inject FabricAcceptor members;
+    @Inject Dialler dialler;
 
     @PostConstruct
     void start() {
@@ -71,13 +80,21 @@ public class NodeBean {
                     .unknown(source.names())
                     .forEach(key -> LOG.log(Level.WARNING, "{0}", key));
             platform = new ServerPlatform(configuration.workers(), threads);
+            fabric = fabric(configuration, platform);
             node = opened(configuration, platform);
+            if (fabric != null) {
+                admitMembers(fabric, node);
+            }
             node.onApplicationStopped(platform.workers()::renew);
             running.started(node);
             vitals.begin(new LocalVitals(node, configuration.node().data(), probe));
             office.open(tickets(configuration, node, platform));
             door.open(node.sessions(), configuration.socket());
-            watch = EndpointWatch.of(node.sessions(), platform.platform().timers());
+            watch =
+                    EndpointWatch.of(
+                            node.sessions(),
+                            platform.platform().timers(),
+                            fabric == null ? paused -> {} : fabric::pause);
             NodeRegistry.publish(node);
             bridge = BridgePublication.publish(node);
             LOG.log(
@@ -117,15 +134,47 @@ public class NodeBean {
             LOG.log(Level.INFO, "node {0} has stopped", node.info().node());
             node = null;
         }
+        if (fabric != null) {
+            members.shut();
+            fabric.close();
+            fabric = null;
+        }
         if (platform != null) {
             platform.close();
             platform = null;
         }
     }
 
+    private @Nullable Fabric fabric(NodeConfiguration configuration, ServerPlatform on) {
+        FabricSettings settings = configuration.fabric();
+        if (settings.isClustered()) {
+            return new Fabric(
+                    settings,
+                    configuration.node().identity(),
+                    configuration.socket().secured(),
+                    on.platform(),
+                    dialler);
+        }
+        if (!settings.equals(FabricSettings.defaults())
+                || !configuration.node().cluster().equals(ClusterSettings.defaults())) {
+            LOG.log(
+                    Level.WARNING,
+                    "the keys mpreg.cluster.* have no effect without mpreg.cluster.url; the node is alone");
+        }
+        return null;
+    }
+
+    private void admitMembers(Fabric to, LocalNode of) {
+        to.counters().register((name, count) -> of.monitor().gauge(name, count::getAsLong));
+        members.open(to);
+    }
+
     private LocalNode opened(NodeConfiguration configuration, ServerPlatform on) {
         try {
-            return opening.open(configuration.node(), on.platform());
+            return opening.open(
+                    configuration.node(),
+                    on.platform(),
+                    fabric == null ? Optional.empty() : Optional.of(fabric.group()));
         } catch (StorageInUseException e) {
             throw e.problem();
         }

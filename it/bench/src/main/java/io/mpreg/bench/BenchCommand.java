@@ -6,6 +6,7 @@ import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
+import io.mpreg.bench.partition.ClusterFaultsWorkload;
 import io.mpreg.bench.pubsub.InVmWorkload;
 import io.mpreg.bench.pubsub.SeamWorkload;
 import io.mpreg.bench.pubsub.SocketWorkload;
@@ -91,6 +92,7 @@ public final class BenchCommand {
         workloads.put("transaction-rollback", new RollbackWorkload(root));
         workloads.put("transaction-cost", new CostWorkload(root));
         workloads.put("restart", new RestartWorkload(root));
+        workloads.put("cluster-faults", new ClusterFaultsWorkload(root));
         workloads.put("router", new RouterWorkload());
         workloads.put("monitor-cost", new MonitorCostWorkload(root));
         workloads.put("cache", new CacheWorkload(root));

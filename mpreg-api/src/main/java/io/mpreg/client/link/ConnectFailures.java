@@ -34,7 +34,7 @@ final class ConnectFailures {
                 : ClientFailures.unavailable(url + ": " + reason(url, failure), failure);
     }
 
-    private static String reason(URI url, Throwable failure) {
+    static String reason(URI url, Throwable failure) {
         String address = Address.of(url).map(Address::toString).orElse(url.toString());
         String last = String.valueOf(failure.getMessage());
         boolean refused = false;

@@ -2,9 +2,9 @@ package io.mpreg.ejb.config;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.KnownKeys;
+import io.mpreg.ejb.cluster.FabricSettings;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.ejb.session.SocketSettings;
-import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.node.NodeSettings;
@@ -23,6 +23,7 @@ import java.util.function.Function;
  * @param workers the size of the worker pool
  * @param socket the settings of the WebSocket endpoints
  * @param tickets the limits of browser tickets
+ * @param fabric the settings of the links to other nodes
  * @param keys all known keys
  * @param notices warnings about valid values, one line each
  */
@@ -31,6 +32,7 @@ public record NodeConfiguration(
         WorkerSettings workers,
         SocketSettings socket,
         TicketSettings tickets,
+        FabricSettings fabric,
         Set<String> keys,
         List<String> notices) {
 
@@ -41,9 +43,10 @@ public record NodeConfiguration(
     private static final String CLIENT_PREFIX = "mpreg.client.";
 
     /**
-     * Keys that only matter between nodes. They are valid, and a notice names each one that is set.
+     * Keys of federation and of replicated regions. They are valid, and a notice names each one
+     * that is set.
      */
-    private static final List<String> CLUSTER_KEYS =
+    private static final List<String> RESERVED_KEYS =
             List.of(
                     "mpreg.router.federation-timeout",
                     "mpreg.router.max-hops",
@@ -87,6 +90,8 @@ public record NodeConfiguration(
         SocketSettings socket = transport.socket();
         GateSettings gate = transport.gate(socket, names);
         TicketSettings tickets = transport.tickets();
+        ClusterKeys cluster = new ClusterKeys(keys);
+        FabricSettings fabric = cluster.fabric();
         PubSubSettings pubSub = systems.pubSub();
         NodeSettings node =
                 new NodeSettings(
@@ -102,13 +107,16 @@ public record NodeConfiguration(
                         systems.cache(),
                         systems.monitor(),
                         transport.session(gate, socket, pubSub),
-                        ClusterSettings.defaults());
-        CLUSTER_KEYS.forEach(
-                key -> keys.withoutEffect(key, "this version has no cluster or federation"));
+                        cluster.cluster());
+        RESERVED_KEYS.forEach(
+                key ->
+                        keys.withoutEffect(
+                                key, "this version has no federation and no replicated cache"));
         if (!keys.problems().isEmpty()) {
             throw MpregConfigException.of(keys.problems());
         }
-        return new NodeConfiguration(node, workers, socket, tickets, keys.read(), keys.notices());
+        return new NodeConfiguration(
+                node, workers, socket, tickets, fabric, keys.read(), keys.notices());
     }
 
     /** Returns the names that have the node's prefix but are not keys, most likely typos. */

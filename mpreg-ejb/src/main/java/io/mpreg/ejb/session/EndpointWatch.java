@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -32,24 +33,32 @@ public final class EndpointWatch implements AutoCloseable {
     private final Sessions sessions;
     private final Timers timers;
     private final BooleanSupplier paused;
+    private final Consumer<Boolean> cluster;
     private volatile boolean closed;
     private volatile Timers.@Nullable Timer next;
 
-    EndpointWatch(Sessions sessions, Timers timers, BooleanSupplier paused) {
+    EndpointWatch(
+            Sessions sessions, Timers timers, BooleanSupplier paused, Consumer<Boolean> cluster) {
+        this.cluster = cluster;
         this.sessions = sessions;
         this.timers = timers;
         this.paused = paused;
         schedule();
     }
 
-    /** Starts watching, or returns null if the server has no such MBean and needs no watch. */
-    public static @Nullable EndpointWatch of(Sessions sessions, Timers timers) {
+    /**
+     * Starts watching, or returns null if the server has no such MBean and needs no watch.
+     *
+     * @param cluster told at each poll whether the server is paused
+     */
+    public static @Nullable EndpointWatch of(
+            Sessions sessions, Timers timers, Consumer<Boolean> cluster) {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         try {
             ObjectName endpoints =
                     new ObjectName("WebSphere:feature=kernel,name=ServerEndpointControl");
             return beans.isRegistered(endpoints)
-                    ? new EndpointWatch(sessions, timers, () -> isPaused(beans, endpoints))
+                    ? new EndpointWatch(sessions, timers, () -> isPaused(beans, endpoints), cluster)
                     : null;
         } catch (JMException e) {
             throw new IllegalStateException("invalid MBean name", e);
@@ -77,9 +86,11 @@ public final class EndpointWatch implements AutoCloseable {
             return;
         }
         schedule();
-        if (paused.getAsBoolean()) {
+        boolean isPaused = paused.getAsBoolean();
+        if (isPaused) {
             sessions.closeRemote("the server takes no more requests");
         }
+        cluster.accept(isPaused);
     }
 
     @Override

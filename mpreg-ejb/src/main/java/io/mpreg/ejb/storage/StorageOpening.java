@@ -2,12 +2,14 @@ package io.mpreg.ejb.storage;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
+import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.time.Platform;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import org.eclipse.microprofile.faulttolerance.Retry;
 
 /**
@@ -26,9 +28,12 @@ public class StorageOpening {
      * @throws io.mpreg.api.MpregException for any other failure, which is not retried
      */
     @Retry(retryOn = StorageInUseException.class, maxRetries = 20, delay = 500, jitter = 100)
-    public LocalNode open(NodeSettings settings, Platform platform) throws StorageInUseException {
+    public LocalNode open(NodeSettings settings, Platform platform, Optional<Group> group)
+            throws StorageInUseException {
         try {
-            return LocalNode.start(settings, platform);
+            return group.isPresent()
+                    ? LocalNode.start(settings, platform, group.get())
+                    : LocalNode.start(settings, platform);
         } catch (MpregStorageException e) {
             if (e.code() != ErrorCode.STORAGE_LOCKED) {
                 throw e;

@@ -44,7 +44,8 @@ class EndpointWatchTest {
 
     @Test
     void closesClientsWhenTheEndpointsPause() {
-        try (EndpointWatch watch = new EndpointWatch(node.sessions, node.time, paused::get)) {
+        try (EndpointWatch watch =
+                new EndpointWatch(node.sessions, node.time, paused::get, isPaused -> {})) {
             node.time.advance(EndpointWatch.INTERVAL.multipliedBy(10));
             assertThat(client.closeCode).isZero();
             paused.set(true);

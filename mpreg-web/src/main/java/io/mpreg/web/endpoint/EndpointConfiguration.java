@@ -1,12 +1,13 @@
 package io.mpreg.web.endpoint;
 
+import io.mpreg.ejb.cluster.FabricAcceptor;
 import jakarta.websocket.Endpoint;
 import jakarta.websocket.server.ServerApplicationConfig;
 import jakarta.websocket.server.ServerEndpointConfig;
 import java.util.List;
 import java.util.Set;
 
-/** Registers the endpoint's path and subprotocols with the container. */
+/** Registers the endpoints' paths and subprotocols with the container. */
 public final class EndpointConfiguration implements ServerApplicationConfig {
 
     @Override
@@ -15,6 +16,10 @@ public final class EndpointConfiguration implements ServerApplicationConfig {
                 ServerEndpointConfig.Builder.create(ClientEndpoint.class, "/ws")
                         .subprotocols(List.of(Subprotocols.JSON, Subprotocols.BINARY))
                         .configurator(new Handshake())
+                        .build(),
+                ServerEndpointConfig.Builder.create(FabricEndpoint.class, "/fabric")
+                        .subprotocols(List.of(FabricAcceptor.SUBPROTOCOL))
+                        .configurator(new FabricHandshake())
                         .build());
     }
 

@@ -10,6 +10,7 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -44,7 +45,7 @@ public class TakeoverFilter extends HttpFilter {
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (!getServletContext().getClass().getName().startsWith(LIBERTY) || !takes(request)) {
+        if (!isLiberty(getServletContext()) || !takes(request)) {
             chain.doFilter(request, response);
             return;
         }
@@ -62,12 +63,8 @@ public class TakeoverFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
-        response.setHeader("Upgrade", "websocket");
-        response.setHeader("Connection", connection(header(request, "User-Agent")));
-        response.setHeader("Sec-WebSocket-Accept", AcceptKey.of(header(request, KEY)));
         String subprotocol = Subprotocols.chosen(List.of(header(request, PROTOCOL)));
-        response.setHeader(PROTOCOL, subprotocol);
+        switchProtocols(request, response, subprotocol);
         Peer peer = new Peer(notes.address(), subprotocol, user.name(), user.roles());
         request.upgrade(StreamChannel.class)
                 .configure(
@@ -78,18 +75,36 @@ public class TakeoverFilter extends HttpFilter {
                                 Objects.requireNonNull(timer)));
     }
 
+    static boolean isLiberty(ServletContext server) {
+        return server.getClass().getName().startsWith(LIBERTY);
+    }
+
+    /** Writes the response that accepts a handshake. */
+    static void switchProtocols(
+            HttpServletRequest request, HttpServletResponse response, String subprotocol) {
+        response.setStatus(HttpServletResponse.SC_SWITCHING_PROTOCOLS);
+        response.setHeader("Upgrade", "websocket");
+        response.setHeader("Connection", connection(header(request, "User-Agent")));
+        response.setHeader("Sec-WebSocket-Accept", AcceptKey.of(header(request, KEY)));
+        response.setHeader(PROTOCOL, subprotocol);
+    }
+
     /*
      * Returns whether the request is a handshake that this filter can answer.
      */
     static boolean takes(HttpServletRequest request) {
+        return isHandshake(request)
+                && isCarried(
+                        Subprotocols.chosen(List.of(header(request, PROTOCOL))),
+                        !header(request, "Origin").isEmpty());
+    }
+
+    static boolean isHandshake(HttpServletRequest request) {
         return "GET".equals(request.getMethod())
                 && header(request, "Upgrade").equalsIgnoreCase("websocket")
                 && header(request, "Connection").toLowerCase(Locale.ROOT).contains("upgrade")
                 && header(request, "Sec-WebSocket-Version").equals(VERSION)
-                && !header(request, KEY).isEmpty()
-                && isCarried(
-                        Subprotocols.chosen(List.of(header(request, PROTOCOL))),
-                        !header(request, "Origin").isEmpty());
+                && !header(request, KEY).isEmpty();
     }
 
     /*

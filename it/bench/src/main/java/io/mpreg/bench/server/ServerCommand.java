@@ -4,6 +4,7 @@ import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class ServerCommand {
         } catch (UsageException e) {
             System.err.println("server: " + e.getMessage());
             System.err.println(
-                    "usage: it/bench/server start [--on liberty|wildfly] [--nodes n] [--clusters"
+                    "usage: it/bench/server start [--on liberty|wildfly|mixed] [--nodes n] [--clusters"
                             + " a,b,c] [--secure] [--set key=value ...]");
             System.err.println("       it/bench/server stop");
             return 2;
@@ -48,7 +49,7 @@ public final class ServerCommand {
     private static void start(Servers servers, Options options)
             throws IOException, InterruptedException {
         refuseWhatIsToCome(options);
-        Product product = Product.of(options.value("--on").orElse("liberty"));
+        int nodes = nodes(options.value("--nodes").orElse("1"));
         Map<String, String> settings = new LinkedHashMap<>(options.settings());
         String data = settings.remove("data");
         int wanted = options.number("port", FIRST_PORT);
@@ -65,28 +66,46 @@ public final class ServerCommand {
             settings.put(NodeSpec.SECURED, "true");
         }
         String cluster = options.value("--clusters").orElse("a");
-        Path folder = servers.folder("n1");
-        NodeSpec spec =
-                new NodeSpec(
-                        product,
-                        "n1",
-                        cluster,
-                        Servers.freePort(wanted),
-                        folder,
-                        data == null ? folder.resolve("data") : Path.of(data).toAbsolutePath(),
+        List<NodeSpec> specs = new ArrayList<>();
+        for (NodeSpec member :
+                ClusterSpecs.of(
+                        servers,
+                        "n",
+                        options.value("--on").orElse("liberty"),
+                        nodes,
+                        wanted,
                         settings,
-                        Set.of(Application.MPREG, Application.SAMPLE));
-        System.err.println("starting " + product.label() + " at " + spec.http() + " ...");
-        RunningNode node = servers.start(spec);
-        System.out.println(node.line());
-        System.err.println("the earthquake desk: " + spec.http() + "/desk/");
+                        Set.of(Application.MPREG, Application.SAMPLE))) {
+            Path own =
+                    data == null
+                            ? member.data()
+                            : Path.of(data, nodes == 1 ? "" : member.node()).toAbsolutePath();
+            specs.add(
+                    new NodeSpec(
+                            member.product(),
+                            member.node(),
+                            cluster,
+                            member.port(),
+                            member.folder(),
+                            own,
+                            nodes == 1 ? settings : member.settings(),
+                            member.applications()));
+        }
+        for (RunningNode node : servers.startCluster(specs)) {
+            System.out.println(node.line());
+            System.err.println("the earthquake desk: " + node.spec().http() + "/desk/");
+        }
         System.err.println("stop with: it/bench/server stop");
     }
 
-    private static void refuseWhatIsToCome(Options options) {
-        if (!options.value("--nodes").orElse("1").equals("1")) {
-            throw new UsageException("--nodes: several nodes are not there yet, only 1");
+    private static int nodes(String text) {
+        if (!text.matches("[1-9][0-9]?")) {
+            throw new UsageException("--nodes takes a number from 1 to 99, not '" + text + "'");
         }
+        return Integer.parseInt(text);
+    }
+
+    private static void refuseWhatIsToCome(Options options) {
         if (options.value("--clusters").orElse("a").contains(",")) {
             throw new UsageException("--clusters: several clusters are not there yet, name one");
         }

@@ -46,6 +46,28 @@ public final class Servers {
         return run(spec, List.of());
     }
 
+    /** Starts servers and waits until they have one view. If that fails, stops them again. */
+    public List<RunningNode> startCluster(List<NodeSpec> specs)
+            throws IOException, InterruptedException {
+        List<RunningNode> nodes = new ArrayList<>();
+        try {
+            for (NodeSpec spec : specs) {
+                System.err.println(
+                        "starting " + spec.product().label() + " at " + spec.http() + " ...");
+                nodes.add(start(spec));
+            }
+            if (specs.size() > 1) {
+                NodeProbe.awaitCluster(specs);
+            }
+            return nodes;
+        } catch (IOException | RuntimeException e) {
+            for (RunningNode node : nodes) {
+                stop(node);
+            }
+            throw e;
+        }
+    }
+
     /** Lays out a server in a fresh folder. */
     public void install(NodeSpec spec, ServerSetup setup) throws IOException {
         Folders.remove(spec.folder());

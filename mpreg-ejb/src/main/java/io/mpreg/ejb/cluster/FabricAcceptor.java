@@ -1,0 +1,52 @@
+package io.mpreg.ejb.cluster;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.ejb.cluster.mesh.Mesh;
+import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import jakarta.enterprise.context.ApplicationScoped;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The service to which the endpoint {@code /mpreg/fabric} hands its connections.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+@ApplicationScoped
+public class FabricAcceptor {
+    /** The WebSocket subprotocol of nodes. */
+    public static final String SUBPROTOCOL = Mesh.SUBPROTOCOL;
+
+    private volatile @Nullable Fabric fabric;
+
+    /** Starts accepting connections. */
+    public void open(Fabric to) {
+        fabric = to;
+    }
+
+    /** Stops accepting connections. */
+    public void shut() {
+        fabric = null;
+    }
+
+    /** Returns whether this node runs and is configured for a cluster. */
+    public boolean isOpen() {
+        return fabric != null;
+    }
+
+    /**
+     * Takes a connection whose peer has yet to prove its membership.
+     *
+     * @param host the peer's address, for the log
+     * @throws MpregException if the node is alone, starting or stopping
+     */
+    public FrameReceiver accept(String host, Channel channel) {
+        Fabric to = fabric;
+        if (to == null) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "the node is alone, starting or stopping");
+        }
+        return to.accept(host, channel);
+    }
+}

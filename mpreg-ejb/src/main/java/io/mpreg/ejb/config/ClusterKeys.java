@@ -1,0 +1,95 @@
+package io.mpreg.ejb.config;
+
+import io.mpreg.ejb.cluster.FabricSettings;
+import io.mpreg.ejb.cluster.proof.ProofSettings;
+import io.mpreg.ejb.cluster.seed.Seed;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The keys of a node's membership in a cluster. */
+final class ClusterKeys {
+    private static final String URL_FORM = "such as ws://HOST:PORT/mpreg/fabric or HOST:PORT";
+    private static final Duration SHORTEST = Duration.ofMillis(10);
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final ConfigReader keys;
+
+    ClusterKeys(ConfigReader keys) {
+        this.keys = keys;
+    }
+
+    ClusterSettings cluster() {
+        ClusterSettings preset = ClusterSettings.defaults();
+        return new ClusterSettings(
+                keys.duration(
+                        "mpreg.cluster.gossip-interval", preset.gossipInterval(), SHORTEST, HOUR),
+                keys.number("mpreg.cluster.gossip-fan-out", preset.gossipFanOut(), 1, 1_000),
+                keys.duration(
+                        "mpreg.cluster.anti-entropy-interval",
+                        preset.antiEntropyInterval(),
+                        SHORTEST,
+                        HOUR),
+                keys.size("mpreg.cluster.lane-bytes", preset.laneBytes(), 1 << 16, 1 << 30),
+                keys.number("mpreg.cluster.max-interests", preset.maxInterests(), 1, 10_000_000));
+    }
+
+    FabricSettings fabric() {
+        return new FabricSettings(
+                one(
+                        "mpreg.cluster.url",
+                        "one URL at which the other nodes reach this one, " + URL_FORM,
+                        ClusterKeys::advertised),
+                keys.rules(
+                        "mpreg.cluster.seeds",
+                        List.of(),
+                        "comma-separated URLs, " + URL_FORM,
+                        text -> parts(text, "[,;\\s]").map(Seed::parse).distinct().toList()),
+                one("mpreg.cluster.dns", "one URL, " + URL_FORM, Seed::parse),
+                one("mpreg.cluster.data-source", "a JNDI name", text -> text),
+                keys.duration(
+                        "mpreg.cluster.failure-timeout",
+                        FabricSettings.defaults().failureTimeout(),
+                        Duration.ofSeconds(2),
+                        Duration.ofMinutes(2)),
+                new ProofSettings(
+                        keys.rules(
+                                ProofSettings.SECRET_FILE,
+                                List.of(),
+                                "comma-separated files",
+                                text -> parts(text, ",").map(Path::of).toList()),
+                        one(ProofSettings.KEY_STORE, "a file", Path::of),
+                        one(ProofSettings.TRUST_STORE, "a file", Path::of),
+                        one(ProofSettings.PASSWORD_FILE, "a file", Path::of),
+                        keys.words(ProofSettings.MEMBER_NAMES, Set.of())));
+    }
+
+    /* A server listens on the wildcard address, but nobody can dial it. */
+    private static URI advertised(String text) {
+        URI url = Seed.parse(text);
+        if ("0.0.0.0".equals(url.getHost()) || "[::]".equals(url.getHost())) {
+            throw new IllegalArgumentException(text);
+        }
+        return url;
+    }
+
+    private static Stream<String> parts(String text, String separator) {
+        return text.equalsIgnoreCase("none")
+                ? Stream.empty()
+                : Arrays.stream(text.split(separator))
+                        .map(String::strip)
+                        .filter(part -> !part.isEmpty());
+    }
+
+    private <T> Optional<T> one(String key, String valid, Function<String, T> parser) {
+        return keys.<T>rules(key, List.of(), valid, text -> List.of(parser.apply(text))).stream()
+                .findFirst();
+    }
+}

@@ -1,0 +1,175 @@
+package io.mpreg.ejb.cluster;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.AcceptKey;
+import io.mpreg.wire.ws.FrameHead;
+import io.mpreg.wire.ws.Opcode;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * A minimal WebSocket server in the place of the container. It reads only the handshake, like the
+ * fabric.
+ */
+final class LoopbackEndpoint implements AutoCloseable {
+    private final ServerSocket server;
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private volatile CompletableFuture<Void> open = CompletableFuture.completedFuture(null);
+    private volatile Fabric fabric;
+    final AtomicInteger calls = new AtomicInteger();
+
+    LoopbackEndpoint(javax.net.ServerSocketFactory factory) throws IOException {
+        server = factory.createServerSocket(0, 200, InetAddress.getLoopbackAddress());
+        daemon(
+                () -> {
+                    while (true) {
+                        Socket socket = server.accept();
+                        calls.incrementAndGet();
+                        sockets.add(socket);
+                        daemon(
+                                () -> {
+                                    answer(socket);
+                                    return null;
+                                });
+                    }
+                });
+    }
+
+    private static void daemon(Callable<?> work) {
+        Thread thread = new Thread(new java.util.concurrent.FutureTask<>(work));
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    int port() {
+        return server.getLocalPort();
+    }
+
+    String url() {
+        return (server instanceof javax.net.ssl.SSLServerSocket ? "wss" : "ws")
+                + "://127.0.0.1:"
+                + port()
+                + "/mpreg/fabric";
+    }
+
+    void serve(Fabric to) {
+        fabric = to;
+    }
+
+    /** Holds back everything that the node sends, as a cut in one direction does. */
+    void mute() {
+        open = new CompletableFuture<>();
+    }
+
+    void unmute() {
+        open.complete(null);
+    }
+
+    void dropConnections() {
+        sockets.forEach(this::drop);
+    }
+
+    private void drop(Socket socket) {
+        sockets.remove(socket);
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void answer(Socket socket) {
+        try {
+            socket.setTcpNoDelay(true);
+            DataInputStream in =
+                    new DataInputStream(new java.io.BufferedInputStream(socket.getInputStream()));
+            StringBuilder head = new StringBuilder();
+            while (head.indexOf("\r\n\r\n") < 0) {
+                head.append((char) in.readByte());
+            }
+            Fabric to = fabric;
+            String key = head.toString().replaceFirst("(?s).*Key: (\\S+).*", "$1");
+            String response =
+                    to == null
+                            ? "404 Not Found"
+                            : "101 OK\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
+                                    + AcceptKey.of(key);
+            socket.getOutputStream()
+                    .write(
+                            ("HTTP/1.1 " + response + "\r\n\r\n")
+                                    .getBytes(StandardCharsets.US_ASCII));
+            if (to == null) {
+                drop(socket);
+                return;
+            }
+            FrameReceiver receiver = to.accept("127.0.0.1", new Output(socket));
+            receiver.frame(read(in));
+            receiver.frame(read(in));
+        } catch (IOException | MpregException e) {
+            drop(socket);
+        }
+    }
+
+    private static byte[] read(DataInputStream in) throws IOException {
+        int length = in.readShort() & 0x7F;
+        byte[] payload = new byte[length < 126 ? length : in.readUnsignedShort()];
+        byte[] mask = in.readNBytes(4);
+        in.readFully(payload);
+        for (int i = 0; i < payload.length; i++) {
+            payload[i] ^= mask[i % 4];
+        }
+        return payload;
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        dropConnections();
+    }
+
+    private final class Output implements Channel {
+        private final Socket socket;
+
+        Output(Socket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public void send(byte[] frame, Sent sent) {
+            var unused =
+                    open.thenRun(
+                            () -> {
+                                byte[] head = FrameHead.of(Opcode.BINARY, frame.length);
+                                try {
+                                    socket.getOutputStream()
+                                            .write(
+                                                    ByteBuffer.allocate(head.length + frame.length)
+                                                            .put(head)
+                                                            .put(frame)
+                                                            .array());
+                                    sent.sent();
+                                } catch (IOException e) {
+                                    sent.failed(e.toString());
+                                }
+                            });
+        }
+
+        @Override
+        public void close(int code, String reason) {
+            var unused = open.thenRun(() -> drop(socket));
+        }
+    }
+}
