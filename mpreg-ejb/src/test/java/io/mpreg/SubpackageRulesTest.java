@@ -31,7 +31,7 @@ class SubpackageRulesTest {
                     "journal",
                     "maintenance recovery log segment disk spi",
                     "pubsub",
-                    "publish durable deliver buffer event backlog store spi",
+                    "cluster cluster.protocol publish durable deliver buffer event backlog store spi",
                     "queue",
                     "live state capacity store spi",
                     "rpc",

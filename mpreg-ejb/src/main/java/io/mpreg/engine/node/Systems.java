@@ -86,6 +86,7 @@ final class Systems implements AutoCloseable {
                                                     platform,
                                                     memory)));
             router = new UnifiedRouter(info, settings.router(), platform.clock());
+            cluster.ifPresent(members -> router.expectCluster());
             policies = new PolicyBook(router, settings.router().policies());
             cache =
                     track(
@@ -165,6 +166,13 @@ final class Systems implements AutoCloseable {
 
     private void join(Cluster members) {
         members.metrics(monitor::gauge);
+        exchange.join(
+                        members,
+                        router,
+                        new ClientContext(Caller.NODE, Codecs.plain(), gate, platform.workers()),
+                        memory)
+                .forEach(
+                        (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
         members.start();
     }
 

@@ -1,6 +1,8 @@
 package io.mpreg.engine.pubsub;
 
 import io.mpreg.engine.pubsub.publish.Publisher;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Groups publications, such as those of one frame, to lower their cost. They share one timestamp,
@@ -24,8 +26,12 @@ public final class Burst {
         publisher.begin();
     }
 
-    /** Ends the burst and starts the delivery of its messages. */
-    public void end() {
-        publisher.end();
+    /**
+     * Ends the burst and starts the delivery of its messages.
+     *
+     * @return a future that the receipts should wait for, while another node lags behind
+     */
+    public Optional<CompletableFuture<Void>> end() {
+        return Optional.ofNullable(publisher.end());
     }
 }

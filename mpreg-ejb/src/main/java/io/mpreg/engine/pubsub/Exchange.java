@@ -6,12 +6,15 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
+import io.mpreg.engine.pubsub.cluster.ClusterTopics;
+import io.mpreg.engine.pubsub.cluster.LocalExchange;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
@@ -28,15 +31,20 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +69,8 @@ public final class Exchange implements AutoCloseable {
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final Burst burst;
+    private final MemoryPressure pressure;
+    private volatile @Nullable ClusterTopics others;
     private volatile @Nullable Function<ClientContext, QueueClient> queues;
 
     public Exchange(
@@ -100,12 +110,8 @@ public final class Exchange implements AutoCloseable {
         this.backlog = new Backlog(settings, platform.clock(), shared.sequencer, memory);
         this.subscriptions = new Subscriptions(shared);
         this.durables = new DurableNames(shared, subscriptions, store);
-        this.publisher =
-                new Publisher(
-                        shared,
-                        backlog,
-                        new MemoryPressure(shared, backlog, subscriptions::stream),
-                        memory);
+        this.pressure = new MemoryPressure(shared, backlog, subscriptions::stream);
+        this.publisher = new Publisher(shared, backlog, pressure, memory);
         this.guaranteed = new GuaranteedPublisher(shared, publisher);
         this.burst = new Burst(publisher);
         durables.restore();
@@ -120,6 +126,40 @@ public final class Exchange implements AutoCloseable {
      */
     public void keepPublicationsIn(Function<ClientContext, QueueClient> client) {
         queues = client;
+    }
+
+    /**
+     * Extends pub/sub to the other nodes. Call it once, after {@link #keepPublicationsIn} and
+     * before the cluster starts.
+     *
+     * @param own the node's own context
+     * @return the metrics of the traffic between nodes, by name
+     */
+    public Map<String, LongSupplier> join(
+            Cluster cluster, UnifiedRouter router, ClientContext own, MemoryBudget memory) {
+        ClusterTopics joined =
+                new ClusterTopics(
+                        cluster,
+                        router,
+                        new LocalExchange(shared, backlog, pressure, guaranteed, queues(own)),
+                        memory);
+        publisher.join(joined.forwarder());
+        shared.join(joined);
+        router.join(joined);
+        subscriptions.stream().forEach(joined::changed);
+        others = joined;
+        return joined.metrics();
+    }
+
+    /**
+     * Sets the context in which messages of other nodes are delivered; it gathers the output to
+     * sessions.
+     */
+    public void receiveIn(Executor context) {
+        ClusterTopics joined = others;
+        if (joined != null) {
+            joined.receiveIn(context);
+        }
     }
 
     /** Creates a client with its own namespace of subscription ids. */
@@ -159,6 +199,10 @@ public final class Exchange implements AutoCloseable {
     public void close() {
         shared.close();
         subscriptions.closeAll();
+        ClusterTopics joined = others;
+        if (joined != null) {
+            joined.close();
+        }
         durables.close();
     }
 
@@ -200,6 +244,9 @@ public final class Exchange implements AutoCloseable {
         String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
         ListenerAdapter adapter = new ListenerAdapter(shared, context, id, type, listener);
         BacklogReplay replay = new BacklogReplay(backlog, spec, terms);
+        ClusterTopics joined = others;
+        Consumer<SubscriptionHandle> announce =
+                joined == null ? null : joined.subscribing(spec, terms, replay);
         SubscriptionHandle handle =
                 spec.durable().isPresent()
                         ? durables.attach(
@@ -214,13 +261,23 @@ public final class Exchange implements AutoCloseable {
             subscriptions.closeAll();
             shared.checkOpen();
         }
+        if (announce != null) {
+            announce.accept(handle);
+            if (!adapter.isBatched()) {
+                handle.pending().ifPresent(publisher::awaitOthers);
+            }
+        }
         return handle;
     }
 
     List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
         shared.checkOpen();
         long now = shared.platform.clock().millis();
-        List<UnifiedMessage> newest = backlog.latest(new PatternSet(List.of(pattern)), limit);
+        ClusterTopics joined = others;
+        List<UnifiedMessage> newest =
+                joined != null
+                        ? joined.latest(pattern, limit)
+                        : backlog.latest(new PatternSet(List.of(pattern)), limit);
         newest.removeIf(message -> message.deadline() <= now);
         return newest;
     }

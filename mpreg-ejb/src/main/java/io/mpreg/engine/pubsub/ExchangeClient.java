@@ -65,9 +65,12 @@ final class ExchangeClient implements TopicClient {
     @Override
     public PublishReceipt publish(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            return await(guaranteed.publish(context, queues(), publication, true));
+            CompletableFuture<PublishReceipt> outcome =
+                    guaranteed.publish(context, queues(), publication, true);
+            publisher.awaitOthers(outcome);
+            return await(outcome);
         }
-        return publisher.publish(context, publication, true);
+        return publisher.publish(context, publication);
     }
 
     @Override
@@ -76,8 +79,9 @@ final class ExchangeClient implements TopicClient {
             if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
                 return onCallbacks(guaranteed.publish(context, queues(), publication, false));
             }
-            return CompletableFuture.completedFuture(
-                    publisher.publish(context, publication, false));
+            CompletableFuture<PublishReceipt> outcome =
+                    publisher.publishAsync(context, publication);
+            return outcome.isDone() ? outcome : onCallbacks(outcome);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -37,6 +37,11 @@ public record RouteResult(
         return !federationPath.isEmpty();
     }
 
+    /** Returns whether a receiver is on another node. */
+    public boolean leavesNode() {
+        return path.size() > 1;
+    }
+
     /** Returns a copy that is marked as cached. */
     RouteResult fromCache() {
         return new RouteResult(

@@ -5,6 +5,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -79,5 +80,18 @@ public interface Router {
     /** Returns the counts since the start. */
     default RouterStatistics statistics() {
         return RouterStatistics.NONE;
+    }
+
+    /**
+     * Returns a future that completes when the other nodes know the interests registered so far, or
+     * have had their time to. It never fails.
+     */
+    default CompletableFuture<Void> announced() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns whether a command on another node waits for the end of a command. */
+    default boolean commandsAwaitedElsewhere() {
+        return false;
     }
 }

@@ -144,7 +144,7 @@ public final class UnifiedMessage {
     }
 
     /** Returns a copy with another payload and other headers. */
-    UnifiedMessage with(Payload body, Headers newHeaders) {
+    public UnifiedMessage with(Payload body, Headers newHeaders) {
 
         return new UnifiedMessage(
                 id,

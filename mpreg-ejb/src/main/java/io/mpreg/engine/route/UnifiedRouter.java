@@ -12,9 +12,11 @@ import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.topic.TopicTable;
 import io.mpreg.engine.topic.table.TrieTable;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,11 @@ public final class UnifiedRouter implements Router {
     private final Explainer explainer;
     private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
 
+    private volatile @Nullable ClusterRouting cluster;
+
+    /** The registrations between {@link #expectCluster} and {@link #join}. */
+    private volatile @Nullable Set<Entry> early;
+
     /** Creates a router with default settings and the system clock. */
     public UnifiedRouter(NodeInfo node) {
         this(node, RouterSettings.defaults(), Clock.system());
@@ -53,6 +60,57 @@ public final class UnifiedRouter implements Router {
         this.explainer = new Explainer(node, this::decision);
     }
 
+    // ---- the cluster
+
+    /** Remembers the registrations of starting systems until {@link #join}. */
+    public void expectCluster() {
+        early = new LinkedHashSet<>();
+    }
+
+    /** Connects the router to the other nodes. Call it once, before there are clients. */
+    public synchronized void join(ClusterRouting others) {
+        Set<Entry> before = early;
+        if (before != null) {
+            before.forEach(entry -> others.added(entry.pattern(), entry.interest()));
+        }
+        cluster = others;
+        early = null;
+    }
+
+    private void announce(TopicPattern pattern, Interest interest, boolean added) {
+        if (early != null && remembers(new Entry(pattern, interest), added)) {
+            return;
+        }
+        ClusterRouting others = cluster;
+        if (others == null || !interest.reach().isLocal()) {
+            return;
+        }
+        if (added) {
+            others.added(pattern, interest);
+        } else {
+            others.removed(pattern, interest);
+        }
+    }
+
+    private synchronized boolean remembers(Entry entry, boolean added) {
+        Set<Entry> before = early;
+        return before != null
+                && entry.interest().reach().isLocal()
+                && (added ? before.add(entry) : before.remove(entry));
+    }
+
+    @Override
+    public CompletableFuture<Void> announced() {
+        ClusterRouting others = cluster;
+        return others == null ? Router.super.announced() : others.announced();
+    }
+
+    @Override
+    public boolean commandsAwaitedElsewhere() {
+        ClusterRouting others = cluster;
+        return others != null && others.commandsAwaitedElsewhere();
+    }
+
     // ---- interests, policies and estimates
 
     @Override
@@ -60,6 +118,7 @@ public final class UnifiedRouter implements Router {
         boolean added = table.add(pattern, new Entry(pattern, interest));
         if (added) {
             cache.changed(pattern);
+            announce(pattern, interest, true);
         }
         return added;
     }
@@ -69,6 +128,7 @@ public final class UnifiedRouter implements Router {
         boolean removed = table.remove(pattern, new Entry(pattern, interest));
         if (removed) {
             cache.changed(pattern);
+            announce(pattern, interest, false);
         }
         return removed;
     }
@@ -188,6 +248,11 @@ public final class UnifiedRouter implements Router {
     @Override
     public RouteResult dispatch(UnifiedMessage message) {
         RouteResult route = route(message);
+        ClusterRouting others = cluster;
+        if (others != null && route.leavesNode()) {
+            others.dispatch(message, route);
+            return route;
+        }
         List<Target> targets = route.targets();
         for (int i = 0; i < targets.size(); i++) {
             if (targets.get(i).interest() instanceof RouteReceiver receiver) {
@@ -220,7 +285,16 @@ public final class UnifiedRouter implements Router {
 
     @Override
     public Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee) {
-        return explainer.explain(topic, kind, guarantee);
+        ClusterRouting others = cluster;
+        MessageKind asked = kind.orElse(MessageKind.PUBSUB);
+        return others == null || asked == MessageKind.RPC
+                ? explainer.explain(topic, kind, guarantee)
+                : others.explain(topic, asked, guarantee);
+    }
+
+    /** Explains a route from this node's own table, without asking other nodes. */
+    public Explanation explainLocally(TopicName topic, MessageKind kind, Guarantee guarantee) {
+        return explainer.explain(topic, Optional.of(kind), guarantee);
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {

@@ -121,6 +121,10 @@ public final class SimulatedGroup implements Group {
 
     @Override
     public void await(CompletableFuture<?> future) {
+        if (dead) {
+            // A killed process is closed only to free its resources, and waits for nobody.
+            future.complete(null);
+        }
         if (!Thread.currentThread().equals(driver)) {
             Group.super.await(future);
         }

@@ -90,7 +90,7 @@ class ReplayTest {
         replay.register(() -> {});
         backlog.add(message("2"), 0);
         assertThat(replay.messages())
-                .extracting(kept -> kept.message.payload().text())
+                .extracting(kept -> kept.payload().text())
                 .containsExactly("1");
     }
 

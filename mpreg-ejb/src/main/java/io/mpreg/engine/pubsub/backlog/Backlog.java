@@ -67,7 +67,16 @@ public final class Backlog {
      * between.
      */
     public void add(UnifiedMessage message, long now) {
-        BacklogEntry entry = new BacklogEntry(message, order.get());
+        add(new BacklogEntry(message, order.get()), now);
+    }
+
+    /** Retains a message of another node, like {@link #add(UnifiedMessage, long)}. */
+    public void addReceived(UnifiedMessage message, long origin, long sequence, long now) {
+        add(new BacklogEntry.Received(message, order.get(), origin, sequence, now), now);
+    }
+
+    private void add(BacklogEntry entry, long now) {
+        UnifiedMessage message = entry.message;
         order.add(1);
         TopicLog log = logs.get(message.topic());
         if (log == null) {
@@ -122,7 +131,7 @@ public final class Backlog {
     }
 
     /** Returns the sequence number of the next message. */
-    long end() {
+    public long end() {
         return order.get();
     }
 
@@ -131,7 +140,7 @@ public final class Backlog {
      *
      * @param end the first sequence number to leave out
      */
-    List<BacklogEntry> select(PatternSet patterns, long end) {
+    public List<BacklogEntry> select(PatternSet patterns, long end) {
         List<BacklogEntry> found = new ArrayList<>();
         var only = patterns.literalTopic();
         if (only.isPresent()) {
@@ -149,6 +158,30 @@ public final class Backlog {
         }
         found.removeIf(entry -> entry.order >= end);
         found.sort(Comparator.comparingLong(entry -> entry.order));
+        return found;
+    }
+
+    /**
+     * Returns the newest entry of a topic below a sequence number and, if that was received, the
+     * newest own one before it.
+     */
+    public List<BacklogEntry> newest(TopicName topic, long end) {
+        TopicLog log = logs.get(topic);
+        List<BacklogEntry> all = new ArrayList<>();
+        if (log != null) {
+            log.copyTo(all);
+        }
+        List<BacklogEntry> found = new ArrayList<>(2);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            BacklogEntry entry = all.get(i);
+            boolean own = !(entry instanceof BacklogEntry.Received);
+            if (entry.order < end && (own || found.isEmpty())) {
+                found.add(entry);
+                if (own) {
+                    break;
+                }
+            }
+        }
         return found;
     }
 

@@ -4,7 +4,6 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.pubsub.backlog.BacklogEntry;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.DurableStore;
@@ -147,23 +146,23 @@ public final class PendingMessages {
      * Puts matching backlog messages ahead of the live ones. Messages already in the replay are
      * either older or the same.
      */
-    public void join(List<BacklogEntry> past, SubscriptionTerms terms) {
+    public void join(List<UnifiedMessage> past, SubscriptionTerms terms) {
         if (past.isEmpty()) {
             return;
         }
         List<UnifiedMessage> waiting = takeReplayed();
         Set<Ulid> both = new HashSet<>();
         if (!waiting.isEmpty()) {
-            past.forEach(kept -> both.add(kept.message.id()));
+            past.forEach(kept -> both.add(kept.id()));
             waiting.stream().filter(m -> !both.contains(m.id())).forEach(replay()::addLast);
             both.retainAll(waiting.stream().map(UnifiedMessage::id).toList());
         }
-        for (BacklogEntry kept : past) {
-            if (terms.wants(kept.message)) {
-                if (!both.contains(kept.message.id())) {
-                    keep(kept.message);
+        for (UnifiedMessage kept : past) {
+            if (terms.wants(kept)) {
+                if (!both.contains(kept.id())) {
+                    keep(kept);
                 }
-                replay().addLast(kept.message);
+                replay().addLast(kept);
             }
         }
     }

@@ -34,6 +34,7 @@ public final class ExchangeContext {
     public final BlockedOffers blockedOffers = new BlockedOffers(sequencer);
     final SubscriberGroups groups;
     private volatile boolean closed;
+    private volatile OtherNodes others = OtherNodes.NONE;
 
     /** Outcomes of the guaranteed publication being dispatched; guarded by the sequencer lock. */
     private @Nullable StorageOutcomes outcomes;
@@ -70,6 +71,15 @@ public final class ExchangeContext {
     /** Sets the outcomes of the publication being dispatched. Needs the sequencer lock. */
     public void outcomes(@Nullable StorageOutcomes current) {
         outcomes = current;
+    }
+
+    OtherNodes others() {
+        return others;
+    }
+
+    /** Connects subscriptions and groups to the other nodes. */
+    public void join(OtherNodes nodes) {
+        others = nodes;
     }
 
     /** Makes {@link #checkOpen} fail from now on. */

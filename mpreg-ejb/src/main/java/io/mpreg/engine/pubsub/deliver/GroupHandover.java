@@ -77,14 +77,8 @@ final class GroupHandover implements Runnable {
     /* Returns whether the message was taken or dropped. */
     private boolean offer(UnifiedMessage message, boolean insist) {
         SubscriberGroup to = shared.groups.group(group);
-        if (to == null) {
-            SubscriberGroup.dropUnclaimed(shared, group, message);
-            return true;
-        }
-        OfferResult offered = to.offer(message, insist);
-        if (offered == OfferResult.ENDED) {
-            SubscriberGroup.dropUnclaimed(shared, group, message);
-        }
+        OfferResult offered = to == null ? OfferResult.ENDED : to.offer(message, insist);
+        SubscriberGroup.settle(shared, group, message, offered);
         return offered != OfferResult.FULL;
     }
 

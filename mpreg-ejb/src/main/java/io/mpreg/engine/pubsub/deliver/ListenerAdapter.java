@@ -212,7 +212,7 @@ public final class ListenerAdapter {
     }
 
     /** Returns whether the listener takes whole batches. */
-    boolean isBatched() {
+    public boolean isBatched() {
         return batched != null;
     }
 

@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.deliver;
 
 /** The result of offering a message to a subscriber or group. */
-enum OfferResult {
+public enum OfferResult {
     /** The message was accepted, or handled by the slow-consumer policy. */
     TAKEN,
     /** The buffer was full, and the policy was not applied. */

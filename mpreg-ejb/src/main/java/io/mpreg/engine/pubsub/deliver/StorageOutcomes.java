@@ -7,10 +7,12 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
+import io.mpreg.engine.pubsub.deliver.StorageReport.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -32,13 +34,10 @@ public final class StorageOutcomes {
      * @param refusing the durable name's subscriber, if it refused the message
      */
     private record Destination(
-            boolean isQueue,
-            String name,
-            CompletableFuture<?> outcome,
-            @Nullable Subscriber refusing) {
+            Place place, String name, CompletableFuture<?> outcome, @Nullable Subscriber refusing) {
         @Override
         public String toString() {
-            return (isQueue ? "queue '" : "durable name '") + name + "'";
+            return place.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " '" + name + "'";
         }
     }
 
@@ -70,6 +69,7 @@ public final class StorageOutcomes {
     private final List<Destination> destinations = new ArrayList<>(2);
     private final Map<Subscriber, PersistentMessages.Write> writes = new HashMap<>(2);
     private final List<Subscriber> storedEarlier = new ArrayList<>(0);
+    private List<CompletableFuture<StorageReport>> reports = List.of();
     private boolean duplicate;
 
     /** Records a write in flight for a durable name. */
@@ -84,7 +84,7 @@ public final class StorageOutcomes {
 
     /** Records that a durable name accepted the message. */
     void taken(String durable, PersistentMessages.Write write) {
-        destinations.add(new Destination(false, durable, write.saved(), null));
+        destinations.add(new Destination(Place.DURABLE_NAME, durable, write.saved(), null));
     }
 
     /** Releases the writes that no durable name has adopted. */
@@ -97,7 +97,11 @@ public final class StorageOutcomes {
     void storedEarlier(Subscriber by, String durable) {
         storedEarlier.add(by);
         destinations.add(
-                new Destination(false, durable, CompletableFuture.completedFuture(null), null));
+                new Destination(
+                        Place.DURABLE_NAME,
+                        durable,
+                        CompletableFuture.completedFuture(null),
+                        null));
     }
 
     /**
@@ -120,12 +124,47 @@ public final class StorageOutcomes {
 
     /** Records that a durable name refused the message. */
     void refused(Subscriber by, String durable, MpregException why) {
-        destinations.add(new Destination(false, durable, CompletableFuture.failedFuture(why), by));
+        destinations.add(
+                new Destination(
+                        Place.DURABLE_NAME, durable, CompletableFuture.failedFuture(why), by));
+    }
+
+    /** Records that another node will report its outcomes; the future must not fail. */
+    public void expect(CompletableFuture<StorageReport> report) {
+        reports = reports.isEmpty() ? new ArrayList<>(2) : reports;
+        reports.add(report);
+    }
+
+    /** Returns the outcomes for the publisher's node, once they are {@link #settled}. */
+    public StorageReport report() {
+        return new StorageReport(
+                destinations.stream()
+                        .map(
+                                one ->
+                                        new StorageReport.Outcome(
+                                                one.place, one.name, failure(one.outcome)))
+                        .toList(),
+                duplicate);
+    }
+
+    private void include(StorageReport report) {
+        duplicate |= report.duplicate();
+        for (StorageReport.Outcome one : report.outcomes()) {
+            MpregException why = one.failure();
+            destinations.add(
+                    new Destination(
+                            one.place(),
+                            one.name(),
+                            why == null
+                                    ? CompletableFuture.completedFuture(null)
+                                    : CompletableFuture.failedFuture(why),
+                            null));
+        }
     }
 
     /** Records a send in flight to a queue. */
     public void sending(String queue, CompletableFuture<?> sent) {
-        destinations.add(new Destination(true, queue, sent, null));
+        destinations.add(new Destination(Place.QUEUE, queue, sent, null));
     }
 
     /**
@@ -146,7 +185,7 @@ public final class StorageOutcomes {
             return Names.NONE;
         }
         List<Destination> accepting = new ArrayList<>(destinations);
-        accepting.removeIf(one -> one.isQueue || one.refusing != null);
+        accepting.removeIf(one -> one.place == Place.QUEUE || one.refusing != null);
         return new Names(accepting, refusing());
     }
 
@@ -154,7 +193,12 @@ public final class StorageOutcomes {
     public CompletableFuture<Void> settled() {
         CompletableFuture<?>[] all =
                 destinations.stream().map(Destination::outcome).toArray(CompletableFuture[]::new);
-        return CompletableFuture.allOf(all).exceptionally(failure -> null);
+        CompletableFuture<Void> settled =
+                CompletableFuture.allOf(all).exceptionally(failure -> null);
+        for (CompletableFuture<StorageReport> report : reports) {
+            settled = settled.thenAcceptBoth(report, (before, next) -> include(next));
+        }
+        return settled;
     }
 
     /**
@@ -169,7 +213,7 @@ public final class StorageOutcomes {
             MpregException failure = failure(destination.outcome);
             if (failure == null) {
                 stored.add(destination);
-            } else if (!destination.isQueue || failure.code() != ErrorCode.NOT_FOUND) {
+            } else if (destination.place != Place.QUEUE || failure.code() != ErrorCode.NOT_FOUND) {
                 // Any failure counts, except that of a queue deleted meanwhile.
                 failures.put(destination, failure);
             }
@@ -177,12 +221,13 @@ public final class StorageOutcomes {
         if (!failures.isEmpty()) {
             throw failure(publication.topic(), plain.messageId(), stored, failures);
         }
-        return plain.keptBy(names(stored, true), names(stored, false), duplicate);
+        return plain.keptBy(
+                names(stored, Place.QUEUE), names(stored, Place.DURABLE_NAME), duplicate);
     }
 
-    private static List<String> names(List<Destination> destinations, boolean queues) {
+    private static List<String> names(List<Destination> destinations, Place place) {
         return destinations.stream()
-                .filter(destination -> destination.isQueue == queues)
+                .filter(destination -> destination.place == place)
                 .map(Destination::name)
                 .toList();
     }
@@ -225,8 +270,8 @@ public final class StorageOutcomes {
         Map<String, Object> details = new LinkedHashMap<>(why.details());
         details.put("messageId", id.toString());
         details.put("topic", topic);
-        details.put("queues", names(stored, true));
-        details.put("durables", names(stored, false));
+        details.put("queues", names(stored, Place.QUEUE));
+        details.put("durables", names(stored, Place.DURABLE_NAME));
         Map<String, String> refused = new LinkedHashMap<>();
         failures.forEach(
                 (destination, failure) -> refused.put(destination.name, failure.code().id()));

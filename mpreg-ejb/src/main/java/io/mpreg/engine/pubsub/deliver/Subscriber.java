@@ -3,7 +3,7 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.pubsub.backlog.BacklogEntry;
+import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
@@ -368,17 +368,22 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      *
      * @return the number of replayed messages
      */
-    int open(List<BacklogEntry> kept) {
+    int open(List<UnifiedMessage> kept) {
         int replayed;
         boolean start;
         synchronized (lock) {
-            pending.join(kept, terms);
+            pending.join(loop.ended ? List.of() : kept, terms);
             replayed = pending.replayed();
             loop.open();
             start = loop.schedule();
         }
         afterUnlock(start, false);
         return replayed;
+    }
+
+    /** Starts delivery with a replay, unless that waits for other nodes. */
+    int open(BacklogReplay replay) {
+        return replay.isDeferred() ? 0 : open(replay.messages());
     }
 
     /** Attaches a new listener; returns the number of pending messages, which count as replayed. */

@@ -56,9 +56,58 @@ public final class SubscriberGroup implements RouteReceiver {
 
     @Override
     public void accept(UnifiedMessage message) {
-        if (offer(message, true) == OfferResult.ENDED) {
+        settle(shared, name, message, offer(message, true));
+    }
+
+    /** Passes a message that found no member here to another node, or else reports its loss. */
+    static void settle(
+            ExchangeContext shared, String name, UnifiedMessage message, OfferResult offered) {
+        boolean unclaimed = offered == OfferResult.ENDED || offered == OfferResult.NOBODY;
+        if (unclaimed && !shared.others().handOver(name, message) && offered == OfferResult.ENDED) {
             shared.sequencer.defer(() -> dropUnclaimed(shared, name, message));
         }
+    }
+
+    public GroupChoice choice() {
+        return choice;
+    }
+
+    /** Returns the header whose value sticks to a member; empty if there is none. */
+    public String keyHeader() {
+        return choice == GroupChoice.STICKY && keyHeader != null ? keyHeader : "";
+    }
+
+    /** Returns whether a member has the policy BLOCK. */
+    public boolean blocks() {
+        for (Subscriber member : members) {
+            if (member.terms().onSlow() == SlowConsumerPolicy.BLOCK) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the number of members that want a message. */
+    public int takers(UnifiedMessage message) {
+        int count = 0;
+        for (Subscriber member : members) {
+            count += wants(member, message) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Returns the number of messages that wait for the least loaded member. */
+    public int load() {
+        int least = Integer.MAX_VALUE;
+        for (Subscriber member : members) {
+            least = Math.min(least, member.load());
+        }
+        return least;
+    }
+
+    /** Offers a message to the members with room, and applies no slow-consumer policy. */
+    public OfferResult offerIfRoom(UnifiedMessage message) {
+        return offer(message, false, false);
     }
 
     /**
@@ -67,7 +116,11 @@ public final class SubscriberGroup implements RouteReceiver {
      *
      * @param insist whether that also holds for the policy BLOCK
      */
-    OfferResult offer(UnifiedMessage message, boolean insist) {
+    public OfferResult offer(UnifiedMessage message, boolean insist) {
+        return offer(message, insist, true);
+    }
+
+    private OfferResult offer(UnifiedMessage message, boolean insist, boolean mayDrop) {
         Subscriber[] all = members;
         Set<Subscriber> passed = Set.of();
         Subscriber full = null;
@@ -92,7 +145,7 @@ public final class SubscriberGroup implements RouteReceiver {
         if (full == null) {
             return passed.isEmpty() ? OfferResult.NOBODY : OfferResult.ENDED;
         }
-        return insist || full.terms().onSlow() != SlowConsumerPolicy.BLOCK
+        return insist || (mayDrop && full.terms().onSlow() != SlowConsumerPolicy.BLOCK)
                 ? full.offer(message, true)
                 : OfferResult.FULL;
     }
@@ -109,7 +162,7 @@ public final class SubscriberGroup implements RouteReceiver {
     }
 
     /** Counts a message as dropped because all matching members have ended. */
-    static void dropUnclaimed(ExchangeContext shared, String name, UnifiedMessage message) {
+    public static void dropUnclaimed(ExchangeContext shared, String name, UnifiedMessage message) {
         long now = shared.platform.clock().millis();
         DropRun drop = new DropRun(name, DropReason.NO_MEMBER, 1, now, null);
         drop.add(message);
@@ -142,6 +195,7 @@ public final class SubscriberGroup implements RouteReceiver {
         // Update the flag first, so that readers never skip the pattern check for a new member.
         samePatterns = patternSets.size() == 1;
         members = more;
+        shared.others().membersChanged(this, member.terms(), 1);
         if (isNew) {
             for (TopicPattern pattern : patterns.patterns()) {
                 if (count(registered, pattern, 1)) {
@@ -173,6 +227,7 @@ public final class SubscriberGroup implements RouteReceiver {
         System.arraycopy(all, at + 1, left, at, left.length - at);
         members = left;
         samePatterns = patternSets.size() <= 1;
+        shared.others().membersChanged(this, member.terms(), -1);
         return true;
     }
 
@@ -214,11 +269,11 @@ public final class SubscriberGroup implements RouteReceiver {
         return best;
     }
 
-    /*
-     * Rendezvous hashing: the highest value wins, so a joining or leaving member moves only its
-     * own keys.
+    /**
+     * Ranks a member for a key by rendezvous hashing: the highest value wins, so a joining or
+     * leaving member moves only its own keys.
      */
-    private static long affinity(String key, String member) {
+    public static long affinity(String key, String member) {
         long mixed = ((long) key.hashCode() << 32 | (member.hashCode() & 0xFFFFFFFFL));
         mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;

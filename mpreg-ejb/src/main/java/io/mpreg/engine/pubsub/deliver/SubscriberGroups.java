@@ -31,19 +31,21 @@ final class SubscriberGroups {
      */
     synchronized int join(
             String name, SubscriptionSpec spec, Subscriber member, BacklogReplay replay) {
-        boolean founded = !groups.containsKey(name);
+        if (groups.containsKey(name) || shared.others().haveMembers(name)) {
+            replay.cancel();
+        }
         SubscriberGroup joined = named(name, spec);
         replay.register(() -> joined.add(member));
-        return member.open(founded ? replay.messages() : List.of());
+        return member.open(replay);
     }
 
     /**
-     * Changes the terms of a subscription, which may enter, leave or change its group.
+     * Changes the terms of a subscription, which may enter, leave or change its group. It gets its
+     * replay only if no other member shares its messages.
      *
      * @param applyTerms applies the new terms
-     * @return whether no other member shares its messages, so that it gets its replay
      */
-    synchronized boolean move(
+    synchronized void move(
             Subscriber member,
             SubscriptionTerms after,
             SubscriptionSpec spec,
@@ -51,7 +53,10 @@ final class SubscriberGroups {
             Runnable applyTerms) {
         SubscriptionTerms before = member.terms();
         SubscriberGroup joined = after.group().map(groups::get).orElse(null);
-        boolean shares = joined != null && joined.hasOthersThan(member);
+        if ((joined != null && joined.hasOthersThan(member))
+                || after.group().filter(shared.others()::haveMembers).isPresent()) {
+            replay.cancel();
+        }
         replay.register(
                 () -> {
                     if (before.group().isPresent()) {
@@ -66,7 +71,6 @@ final class SubscriberGroups {
                         after.patterns().patterns().forEach(p -> shared.router.add(p, member));
                     }
                 });
-        return !shares;
     }
 
     private SubscriberGroup named(String name, SubscriptionSpec spec) {
@@ -79,7 +83,7 @@ final class SubscriberGroups {
 
     /** Passes the pending messages of a departed member to the remaining members. */
     void handOver(String name, List<UnifiedMessage> left) {
-        if (group(name) != null) {
+        if (group(name) != null || shared.others().haveMembers(name)) {
             new GroupHandover(shared, name, left).run();
         }
     }

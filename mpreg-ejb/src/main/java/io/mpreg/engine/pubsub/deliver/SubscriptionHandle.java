@@ -3,6 +3,9 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.route.UnifiedMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +15,8 @@ public final class SubscriptionHandle implements LocalSubscription {
 
     private final ListenerAdapter listener;
     private final Subscriber subscriber;
-    private final int replayed;
+    private volatile int replayed;
+    private volatile @Nullable CompletableFuture<Void> ready;
     private final boolean durable;
     private final BiPredicate<Subscriber, ListenerAdapter> leave;
 
@@ -43,6 +47,27 @@ public final class SubscriptionHandle implements LocalSubscription {
     /** Returns the listener that this handle was created for. */
     public ListenerAdapter listener() {
         return listener;
+    }
+
+    public Subscriber subscriber() {
+        return subscriber;
+    }
+
+    /** Starts a delivery that has waited for the backlogs of other nodes. */
+    public void open(List<UnifiedMessage> past) {
+        if (durable || !isOver()) {
+            replayed = subscriber.open(past.stream().filter(this::covers).toList());
+        }
+    }
+
+    /** Sets the future that {@link #pending} returns. */
+    public void readyAfter(CompletableFuture<Void> known) {
+        ready = known;
+    }
+
+    @Override
+    public Optional<CompletableFuture<Void>> pending() {
+        return Optional.ofNullable(ready);
     }
 
     /** Returns the subscriber, or null if it is durable and outlives its listener. */

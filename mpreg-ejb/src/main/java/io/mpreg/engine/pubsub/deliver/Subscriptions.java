@@ -95,7 +95,7 @@ public final class Subscriptions {
             Set<TopicPattern> patterns = terms.patterns().patterns();
             replay.register(() -> patterns.forEach(p -> shared.router.add(p, subscriber)));
             closeInto(before, subscriber, terms);
-            replayed = subscriber.open(replay.messages());
+            replayed = subscriber.open(replay);
         }
         if (subscriber.isEnded()) {
             // It was replaced or disconnected during its registration.
@@ -124,18 +124,18 @@ public final class Subscriptions {
         }
         SubscriptionTerms before = known.terms();
         Runnable applyTerms = () -> known.prepare(terms, to, replay.isWanted());
-        boolean replays;
+
         if (before.group().isPresent() || terms.group().isPresent()) {
-            replays = shared.groups.move(known, terms, spec, replay, applyTerms);
+            shared.groups.move(known, terms, spec, replay, applyTerms);
         } else {
-            replays = true;
+
             replay.register(
                     () -> {
                         reregister(known, before, terms);
                         applyTerms.run();
                     });
         }
-        int replayed = known.open(replays ? replay.messages() : List.of());
+        int replayed = known.open(replay);
         from.end(null);
         shared.events.controlEvents.deleted(from.id(), before, from.owner().user());
         if (known.isEnded()) {
@@ -196,6 +196,7 @@ public final class Subscriptions {
         }
         List<UnifiedMessage> left = subscriber.end();
         subscriber.handOver(left);
+        shared.others().changed(subscriber);
         ListenerAdapter to = subscriber.listener();
         if (to != null) {
             to.end(subscriber.tooSlow());

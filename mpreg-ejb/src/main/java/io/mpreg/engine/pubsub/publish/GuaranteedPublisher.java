@@ -11,6 +11,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -57,7 +59,7 @@ public final class GuaranteedPublisher {
         try {
             // Write outside the sequencer lock, because the store may wait for room.
             publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
-            matched = publisher.publish(context, message, waits, outcomes);
+            matched = publisher.publish(context, message, given.requiredAcks(), waits, outcomes);
         } finally {
             outcomes.discard();
         }
@@ -67,6 +69,53 @@ public final class GuaranteedPublisher {
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
         return outcomes.settled().thenApply(all -> outcomes.receipt(publication, plain));
+    }
+
+    /**
+     * Stores a message of another node for the persistent names and for some queues. May wait for
+     * room in a store.
+     *
+     * @param names the queues that the publisher's node has chosen here
+     * @param dispatch hands the message to the subscribers, under the sequencer lock
+     */
+    public CompletableFuture<StorageReport> receive(
+            UnifiedMessage message,
+            Optional<QueueClient> queues,
+            List<String> names,
+            int acks,
+            IntSupplier dispatch) {
+        StorageOutcomes outcomes = new StorageOutcomes();
+        try {
+            publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
+            shared.sequencer.exclusively(
+                    () -> publisher.once(message, outcomes, dispatch, () -> {}));
+        } finally {
+            outcomes.discard();
+        }
+        if (queues.isPresent() && !names.isEmpty()) {
+            QueueMessage copy = copy(publication(message, acks), message.id());
+            names.forEach(
+                    queue ->
+                            outcomes.sending(
+                                    queue,
+                                    queues.get().sendAsync(queue, copy).toCompletableFuture()));
+        }
+        return outcomes.settled().thenApply(all -> outcomes.report());
+    }
+
+    private Publication publication(UnifiedMessage message, int acks) {
+        long left = message.deadline() - shared.platform.clock().millis();
+        return new Publication(
+                message.topic().value(),
+                message.payload(),
+                message.headers(),
+                Optional.of(message.id()),
+                message.guarantee(),
+                message.priority(),
+                message.deadline() == UnifiedMessage.NO_DEADLINE
+                        ? Optional.empty()
+                        : Optional.of(Duration.ofMillis(Math.max(1, left))),
+                acks);
     }
 
     private void send(

@@ -39,7 +39,7 @@ public final class MemoryPressure {
     }
 
     /** Checks the budget before a dispatch, once per booking step. */
-    void before(UnifiedMessage message) {
+    public void before(UnifiedMessage message) {
         if (shared.bufferMemory.isDue(message)) {
             makeRoom();
         }

@@ -34,6 +34,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns publications into messages, adds them to the backlog and dispatches them to their
@@ -61,6 +64,9 @@ public final class Publisher {
     /** The timestamp of the current burst; guarded by the sequencer lock. */
     private long burstMillis = NO_BURST;
 
+    /** Null outside a cluster; set before there are clients. */
+    private @Nullable Forwarder forwarder;
+
     public Publisher(
             ExchangeContext shared,
             Backlog backlog,
@@ -75,6 +81,18 @@ public final class Publisher {
                 new DeduplicationWindow(
                         shared.settings.dedupeWindow(), shared.platform.clock(), memory);
         this.provenance = Provenance.local(MpregSystem.PUBSUB, shared.node.cluster());
+    }
+
+    /** Connects the publisher to the other nodes. Call it before there are clients. */
+    public void join(Forwarder others) {
+        shared.sequencer.exclusively(() -> forwarder = others);
+    }
+
+    /** Waits for a future if it may depend on other nodes. */
+    public void awaitOthers(CompletableFuture<?> future) {
+        if (forwarder != null) {
+            forwarder.await(future);
+        }
     }
 
     /** Releases the expired ids of EXACTLY_ONCE publications. */
@@ -93,14 +111,46 @@ public final class Publisher {
         burstMillis = shared.platform.clock().millis();
     }
 
-    /** Ends the burst of the calling thread. */
-    public void end() {
+    /**
+     * Ends the burst of the calling thread; returns the pause that other nodes ask for, or null.
+     */
+    public @Nullable CompletableFuture<Void> end() {
         burstMillis = NO_BURST;
+        CompletableFuture<Void> pause = takePause();
         shared.sequencer.unlock();
+        return pause;
+    }
+
+    private @Nullable CompletableFuture<Void> takePause() {
+        return forwarder != null && shared.sequencer.isOutermost() ? forwarder.takePause() : null;
+    }
+
+    /**
+     * Publishes a FIRE_AND_FORGET message without waiting; the receipt is late while another node
+     * lags.
+     */
+    public CompletableFuture<PublishReceipt> publishAsync(
+            ClientContext context, Publication publication) {
+        if (forwarder == null) {
+            return CompletableFuture.completedFuture(publish(context, publication, false, null));
+        }
+        List<CompletableFuture<Void>> pauses = new ArrayList<>(0);
+        PublishReceipt receipt = publish(context, publication, false, pauses);
+        return pauses.isEmpty()
+                ? CompletableFuture.completedFuture(receipt)
+                : pauses.get(0).thenApply(over -> receipt);
     }
 
     /** Publishes a FIRE_AND_FORGET message. */
-    public PublishReceipt publish(ClientContext context, Publication publication, boolean mayWait) {
+    public PublishReceipt publish(ClientContext context, Publication publication) {
+        return publish(context, publication, true, null);
+    }
+
+    private PublishReceipt publish(
+            ClientContext context,
+            Publication publication,
+            boolean mayWait,
+            @Nullable List<CompletableFuture<Void>> pauses) {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
         Headers headers =
@@ -109,18 +159,25 @@ public final class Publisher {
         boolean blocking = mayBlock(context, mayWait);
         UnifiedMessage message;
         int matched;
+        CompletableFuture<Void> pause;
         List<BlockedOffers.Offer> blocked = List.of();
         shared.sequencer.lock();
         try {
             long now = burstMillis == NO_BURST ? shared.platform.clock().millis() : burstMillis;
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
-            matched = sequence(message, now, blocking, given == null);
+            matched = sequence(message, now, blocking, given == null, 1);
+            pause = takePause();
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
             shared.sequencer.unlock();
         }
         blocked.forEach(BlockedOffers.Offer::complete);
+        if (pause != null && pauses != null) {
+            pauses.add(pause);
+        } else if (pause != null && blocking) {
+            awaitOthers(pause);
+        }
         return new PublishReceipt(message.id(), headers.correlationId(), matched);
     }
 
@@ -182,33 +239,67 @@ public final class Publisher {
     int publish(
             ClientContext context,
             UnifiedMessage message,
+            int acks,
             boolean mayWait,
             StorageOutcomes outcomes) {
         int matched;
         List<BlockedOffers.Offer> blocked = List.of();
         shared.sequencer.lock();
+        try {
+            matched =
+                    once(
+                            message,
+                            outcomes,
+                            () ->
+                                    sequence(
+                                            message,
+                                            message.timestamp(),
+                                            mayBlock(context, mayWait),
+                                            false,
+                                            acks),
+                            () -> repeat(message, acks));
+            blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
+        } finally {
+            shared.sequencer.unlock();
+        }
+        blocked.forEach(BlockedOffers.Offer::complete);
+        return matched;
+    }
+
+    private void repeat(UnifiedMessage message, int acks) {
+        if (forwarder != null) {
+            forwarder.plan(message, false, acks).repeat();
+        }
+    }
+
+    /**
+     * Runs the dispatch of a guaranteed message, unless it is a duplicate. Needs the sequencer
+     * lock.
+     */
+    int once(
+            UnifiedMessage message,
+            StorageOutcomes outcomes,
+            IntSupplier dispatch,
+            Runnable onDuplicate) {
         StorageOutcomes before = shared.outcomes();
         shared.outcomes(outcomes);
         try {
             boolean exact = message.guarantee() == Guarantee.EXACTLY_ONCE;
             DeduplicationWindow.First first = exact ? deduplication.find(message.id()) : null;
             if (first == null) {
-                matched = sequence(message, message.timestamp(), mayBlock(context, mayWait), false);
+                int matched = dispatch.getAsInt();
                 if (exact) {
                     deduplication.add(message.id(), matched, outcomes.ofNames());
                 }
-            } else {
-                matched = first.matched();
-                outcomes.repeat(first.names(), subscriber -> subscriber.accept(message));
-                deduplication.update(message.id(), outcomes.ofNames());
+                return matched;
             }
-            blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
+            onDuplicate.run();
+            outcomes.repeat(first.names(), subscriber -> subscriber.accept(message));
+            deduplication.update(message.id(), outcomes.ofNames());
+            return first.matched();
         } finally {
             shared.outcomes(before);
-            shared.sequencer.unlock();
         }
-        blocked.forEach(BlockedOffers.Offer::complete);
-        return matched;
     }
 
     /**
@@ -261,17 +352,21 @@ public final class Publisher {
     }
 
     /* Needs the sequencer lock. */
-    private int sequence(UnifiedMessage message, long now, boolean blocking, boolean fresh) {
+    private int sequence(
+            UnifiedMessage message, long now, boolean blocking, boolean fresh, int acks) {
+        // A nested publication must not wait, because the outer one still holds the lock.
+        boolean waits = blocking && shared.sequencer.isOutermost();
+        Forwarder.Distribution spread =
+                forwarder == null ? null : forwarder.plan(message, waits, acks);
         memoryPressure.before(message);
         shared.events.published.add(1);
         publications.add(message, now, fresh);
         if (!backlog.isOff()) {
             backlog.add(message, now);
         }
-        // A nested publication must not wait, because the outer one still holds the lock.
-        boolean before = shared.blockedOffers.mayBlock(blocking && shared.sequencer.isOutermost());
+        boolean before = shared.blockedOffers.mayBlock(waits);
         try {
-            return dispatch(message);
+            return spread == null ? dispatch(message) : spread.deliver();
         } finally {
             shared.blockedOffers.mayBlock(before);
         }

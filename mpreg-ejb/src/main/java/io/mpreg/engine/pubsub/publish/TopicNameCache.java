@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads. Topics that share a slot evict each
  * other.
  */
-final class TopicNameCache {
+public final class TopicNameCache {
 
     private static final int SLOTS = 1 << 12;
 
@@ -20,7 +20,8 @@ final class TopicNameCache {
     private final AtomicReferenceArray<@Nullable TopicName> names =
             new AtomicReferenceArray<>(SLOTS);
 
-    TopicName of(String text) {
+    /** Returns the validated name. */
+    public TopicName of(String text) {
         int hash = text.hashCode();
         int slot = (hash ^ hash >>> 16) & SLOTS - 1;
         TopicName known = names.getPlain(slot);

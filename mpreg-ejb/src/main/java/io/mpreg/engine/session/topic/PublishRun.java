@@ -9,6 +9,8 @@ import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.session.core.SessionCore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,13 +116,17 @@ public final class PublishRun {
             return;
         }
         begun = false;
-        burst.end();
+        Optional<CompletableFuture<Void>> pause = burst.end();
         if (done > 0) {
             session.requests().completed(done, started);
         }
         finishReply();
-        for (int i = 0; i < replies.size(); i++) {
-            replies.get(i).run();
+        if (pause.isPresent()) {
+            // Late replies slow the client down while another node lags behind.
+            List<Runnable> late = List.copyOf(replies);
+            pause.get().thenRun(() -> late.forEach(Runnable::run));
+        } else {
+            replies.forEach(Runnable::run);
         }
         replies.clear();
         done = 0;

@@ -45,6 +45,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     // Guarded by this.
     private @Nullable Subscription subscription;
     private @Nullable MpregException failure;
+    private boolean opened;
 
     /**
      * Creates a feed.
@@ -69,11 +70,16 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         this.averageBytes = session.host().settings().windowBytes() / INITIAL_WINDOW;
     }
 
+    /** Takes ownership of the subscription. */
+    synchronized void subscribed(Subscription made) {
+        subscription = made;
+    }
+
     /** Starts deliveries. Called once the reply to {@code subscribe} is queued. */
-    void open(Subscription made) {
+    void open() {
         MpregException over;
         synchronized (this) {
-            subscription = made;
+            opened = true;
             over = failure;
         }
         if (over == null) {
@@ -108,7 +114,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         boolean known;
         synchronized (this) {
             failure = why;
-            known = subscription != null;
+            known = opened;
         }
         if (known) {
             notifyEnded(why);
@@ -160,7 +166,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private void replenish() {
         Subscription to;
         synchronized (this) {
-            to = subscription;
+            to = opened ? subscription : null;
         }
         while (to != null && live) {
             int more = credit.grant(this::window);

@@ -12,6 +12,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -144,8 +145,17 @@ public final class TopicOperations {
         if (before != null) {
             before.replaced(feed, subscription);
         }
-        answer.ok("subscription", id, "replayed", subscription.replayed());
-        feed.open(subscription);
+        feed.subscribed(subscription);
+        Runnable confirm =
+                () -> {
+                    answer.ok("subscription", id, "replayed", subscription.replayed());
+                    feed.open();
+                };
+        if (subscription instanceof LocalSubscription local && local.pending().isPresent()) {
+            local.pending().get().whenComplete((done, failure) -> confirm.run());
+        } else {
+            confirm.run();
+        }
         if (session.isClosed()) {
             close();
         }

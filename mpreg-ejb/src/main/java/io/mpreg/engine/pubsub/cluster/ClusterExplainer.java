@@ -1,0 +1,202 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
+import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery.Line;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.UnifiedRouter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Explains a route through the cluster. This node's router decides which nodes get the message, and
+ * each node names its own receivers. A silent node is shown by its catalog entries.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class ClusterExplainer {
+    private final TopicPeers peers;
+    private final UnifiedRouter router;
+    private final Fanout fanout;
+    private final RemoteInterests interests;
+
+    ClusterExplainer(
+            TopicPeers peers, UnifiedRouter router, Fanout fanout, RemoteInterests interests) {
+        this.peers = peers;
+        this.router = router;
+        this.fanout = fanout;
+        this.interests = interests;
+        peers.cluster.onRequest(
+                TopicFrames.EXPLAIN,
+                (from, body) ->
+                        CompletableFuture.supplyAsync(
+                                () ->
+                                        ExplainQuery.answer(
+                                                lines(local(ExplainQuery.of(body)), peers.self)),
+                                peers::execute));
+    }
+
+    private Explanation local(ExplainQuery query) {
+        return router.explainLocally(query.topic(), query.kind(), query.guarantee());
+    }
+
+    private static List<Line> lines(Explanation all, Member of) {
+        return Stream.concat(
+                        all.receivers().stream()
+                                .filter(one -> one.node().equals(of.node()))
+                                .map(
+                                        one ->
+                                                new Line(
+                                                        true,
+                                                        one.system(),
+                                                        one.id(),
+                                                        one.pattern(),
+                                                        one.why())),
+                        all.excluded().stream()
+                                .filter(one -> one.node().equals(of.node()))
+                                .map(
+                                        one ->
+                                                new Line(
+                                                        false,
+                                                        one.system(),
+                                                        one.id(),
+                                                        one.pattern(),
+                                                        one.reason())))
+                .toList();
+    }
+
+    Explanation explain(ExplainQuery query) {
+        Map<Member, CompletableFuture<List<Line>>> answers = new LinkedHashMap<>();
+        peers.others()
+                .forEach(
+                        member ->
+                                answers.put(
+                                        member,
+                                        peers.ask(member, TopicFrames.EXPLAIN, query.toBytes())
+                                                .thenApply(ExplainQuery::lines)));
+        answers.values().forEach(peers::await);
+        Explanation here = local(query);
+        Draft draft = new Draft(query);
+        lines(here, peers.self).forEach(line -> draft.add(peers.self, line, "", ""));
+        answers.forEach(
+                (member, answer) -> {
+                    List<Line> entries = lines(here, member);
+                    boolean silent = answer.isCompletedExceptionally();
+                    for (Line line :
+                            silent ? entries.stream().distinct().toList() : answer.join()) {
+                        draft.add(
+                                member,
+                                line,
+                                draft.obstacle(member, line, entries),
+                                silent
+                                        ? "; from the catalog, because the node does not answer"
+                                        : "");
+                    }
+                });
+        List<String> path =
+                Stream.concat(
+                                Stream.of(peers.self.node()),
+                                draft.receivers.stream().map(Explanation.Receiver::node))
+                        .distinct()
+                        .toList();
+        return new Explanation(
+                here.topic(),
+                draft.receivers,
+                draft.excluded,
+                path,
+                here.estimatedLatencyMs(),
+                here.policy());
+    }
+
+    /** The lines of one explanation. */
+    private final class Draft {
+        final List<Explanation.Receiver> receivers = new ArrayList<>();
+        final List<Explanation.Exclusion> excluded = new ArrayList<>();
+        private final ExplainQuery query;
+        private final Map<String, Member> queues;
+
+        Draft(ExplainQuery query) {
+            this.query = query;
+            this.queues = fanout.queues(router.route(query.topic(), MessageKind.QUEUE));
+        }
+
+        void add(Member node, Line line, String obstacle, String remark) {
+            String cluster = peers.shared.node.cluster();
+            if (!line.receives() || !obstacle.isEmpty()) {
+                excluded.add(
+                        new Explanation.Exclusion(
+                                line.system(),
+                                line.id(),
+                                node.node(),
+                                cluster,
+                                line.pattern(),
+                                (line.receives() ? obstacle : line.text()) + remark));
+                return;
+            }
+            String why =
+                    node.equals(peers.self)
+                            ? line.text()
+                            : line.text()
+                                    .replace(
+                                            "reached here",
+                                            "reached by way of [" + node.node() + "]");
+            boolean group =
+                    line.system() == MpregSystem.PUBSUB && interests.group(line.id()) != null;
+            receivers.add(
+                    new Explanation.Receiver(
+                            line.system(),
+                            line.id(),
+                            node.node(),
+                            cluster,
+                            line.pattern(),
+                            why
+                                    + (group
+                                            ? "; one member of the group in the cluster gets it"
+                                            : "")
+                                    + remark));
+        }
+
+        /**
+         * Returns the reason why this node does not send to a receiver of another; empty if it
+         * does.
+         */
+        String obstacle(Member node, Line line, List<Line> entries) {
+            boolean isQueue = line.system() == MpregSystem.QUEUE;
+            if (!Fanout.travels(query.topic())) {
+                return "each node publishes this event for its own receivers";
+            }
+            if (line.system() == MpregSystem.CACHE
+                    && query.topic().value().startsWith("mpreg.cache.")) {
+                return "a cache rule hears only the cache of its own node";
+            }
+            if (isQueue && query.kind() != MessageKind.PUBSUB) {
+                return "sendVia reaches only the queues of the sender's node";
+            }
+            Member keeper = isQueue ? queues.get(line.id()) : null;
+            if (keeper != null) {
+                return keeper.equals(node)
+                        ? ""
+                        : "the queue of that name on node '" + keeper.node() + "' gets it";
+            }
+            List<Line> relevant =
+                    entries.stream()
+                            .filter(entry -> (entry.system() == MpregSystem.QUEUE) == isQueue)
+                            .toList();
+            if (!isQueue && relevant.stream().anyMatch(Line::receives)) {
+                return "";
+            }
+            return relevant.stream()
+                    .filter(entry -> !entry.receives())
+                    .map(Line::text)
+                    .findFirst()
+                    .orElse("this node has not heard of its interest yet");
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.route.Explanation;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.pubsub.backlog.BacklogReplay;
+import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
+import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
+import io.mpreg.engine.pubsub.cluster.protocol.GroupShare;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.deliver.OtherNodes;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
+import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
+import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
+import io.mpreg.engine.pubsub.publish.Forwarder;
+import io.mpreg.engine.pubsub.spi.PatternSet;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.route.ClusterRouting;
+import io.mpreg.engine.route.Interest;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.RouteResult;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Pub/sub across the nodes of a cluster: connects the exchange and the router of this node with the
+ * others.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoCloseable {
+    private static final Duration GOODBYE_TIME = Duration.ofSeconds(1);
+
+    private final TopicPeers peers;
+    private final Advertiser advertiser;
+    private final RemoteInterests interests;
+    private final WaitLeases waits;
+    private final GroupRelay relay;
+    private final Fanout fanout;
+    private final RunReceiver receiver;
+    private final BacklogPages pages;
+    private final ClusterExplainer explainer;
+
+    /** Registers the frames and catalog entries of pub/sub with a cluster. */
+    public ClusterTopics(
+            Cluster cluster, UnifiedRouter router, LocalExchange local, MemoryBudget memory) {
+        peers = new TopicPeers(cluster, local.shared(), memory);
+        advertiser = new Advertiser(cluster.catalog(), local.shared(), peers::execute);
+        interests = new RemoteInterests(cluster.catalog(), local.shared());
+        waits = new WaitLeases(peers);
+        relay = new GroupRelay(peers);
+        fanout = new Fanout(peers, local.backlog(), relay);
+        receiver = new RunReceiver(peers, local, relay, interests);
+        pages = new BacklogPages(peers, local.backlog());
+        explainer = new ClusterExplainer(peers, router, fanout, interests);
+        cluster.onRequest(
+                TopicFrames.DRAIN,
+                (from, body) -> peers.of(from).link.drain().thenApply(done -> new byte[0]));
+        cluster.onLost(waits::forget);
+        cluster.onLost(peers::lose);
+    }
+
+    /** Returns the port for this node's publications. */
+    public Forwarder forwarder() {
+        return fanout;
+    }
+
+    /** Sets the context in which messages of other nodes are delivered, on the calling thread. */
+    public void receiveIn(Executor context) {
+        receiver.receiveIn(context);
+    }
+
+    /** Prepares a subscription; returns the step that announces it after its registration. */
+    public Consumer<SubscriptionHandle> subscribing(
+            SubscriptionSpec spec, SubscriptionTerms terms, BacklogReplay replay) {
+        ClusterReplay everywhere = new ClusterReplay(peers, pages, spec, terms, replay);
+        replay.defer(everywhere::begin);
+        return handle -> {
+            changed(handle.subscriber());
+            handle.readyAfter(
+                    replay.isDeferred() ? everywhere.complete(propagated(), handle) : propagated());
+        };
+    }
+
+    /** Returns the newest message of each matching topic on all nodes that answer, newest first. */
+    public List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
+        BacklogQuery query =
+                BacklogQuery.first(new PatternSet(List.of(pattern)), Map.of(), limit, 0);
+        CompletableFuture<List<RetainedMessage>> fetched =
+                pages.fetch(peers.others(), TopicFrames.LATEST, query, silent -> {});
+        peers.await(fetched);
+        List<RetainedMessage> all = new ArrayList<>(fetched.join());
+        pages.latest(query, Long.MAX_VALUE)
+                .forEach(entry -> all.add(RetainedMessage.of(entry, peers.self)));
+        return BacklogMerge.latest(all, limit);
+    }
+
+    /** Returns the metrics by name. */
+    public Map<String, LongSupplier> metrics() {
+        return Map.of(
+                "sent",
+                peers.sent::sum,
+                "received",
+                peers.received::sum,
+                "handovers",
+                peers.handedOver::sum,
+                "refused",
+                peers.refused::sum,
+                "lost",
+                peers.lost::sum,
+                "unanswered",
+                peers.unanswered::sum,
+                "truncated",
+                peers.truncated::sum,
+                "interests",
+                interests::size);
+    }
+
+    /**
+     * Withdraws the ended subscriptions and sends the waiting messages, for a few seconds at most.
+     */
+    @Override
+    public void close() {
+        advertiser.withdraw();
+        peers.await(propagated());
+        // Messages that are still on their way to a group here must arrive, to be handed over.
+        peers.await(
+                CompletableFuture.allOf(
+                        peers.others().stream()
+                                .map(
+                                        member ->
+                                                peers.cluster.ask(
+                                                        member,
+                                                        Lane.MESSAGES,
+                                                        TopicFrames.DRAIN,
+                                                        new byte[0],
+                                                        GOODBYE_TIME))
+                                .toArray(CompletableFuture[]::new)));
+        peers.close();
+    }
+
+    // ---- the router
+
+    @Override
+    public void added(TopicPattern pattern, Interest interest) {
+        if (WaitLeases.isWait(interest)) {
+            waits.add(pattern);
+        } else {
+            advertiser.registration(pattern, interest, true);
+        }
+    }
+
+    @Override
+    public void removed(TopicPattern pattern, Interest interest) {
+        if (WaitLeases.isWait(interest)) {
+            waits.remove(pattern);
+        } else {
+            advertiser.registration(pattern, interest, false);
+        }
+    }
+
+    @Override
+    public void dispatch(UnifiedMessage event, RouteResult route) {
+        fanout.dispatch(event, route);
+    }
+
+    @Override
+    public Explanation explain(TopicName topic, MessageKind kind, Guarantee guarantee) {
+        return explainer.explain(new ExplainQuery(topic, kind, guarantee));
+    }
+
+    @Override
+    public CompletableFuture<Void> announced() {
+        return CompletableFuture.allOf(waits.announced(), propagated());
+    }
+
+    private CompletableFuture<Void> propagated() {
+        return peers.cluster.catalog().propagated();
+    }
+
+    @Override
+    public boolean commandsAwaitedElsewhere() {
+        return waits.commandsAwaited();
+    }
+
+    // ---- subscriptions and groups
+
+    @Override
+    public void changed(Subscriber subscriber) {
+        advertiser.subscriber(subscriber);
+    }
+
+    @Override
+    public void membersChanged(SubscriberGroup group, SubscriptionTerms terms, int change) {
+        advertiser.members(
+                new GroupShare(
+                        group.id(),
+                        group.choice(),
+                        group.keyHeader(),
+                        terms.patterns(),
+                        terms.filter()),
+                change);
+    }
+
+    @Override
+    public boolean haveMembers(String group) {
+        return interests.group(group) != null;
+    }
+
+    @Override
+    public boolean handOver(String group, UnifiedMessage message) {
+        return haveMembers(group)
+                && Fanout.travels(message.topic())
+                && relay.handOver(group, message, 0);
+    }
+}

@@ -1,0 +1,342 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.pubsub.backlog.Backlog;
+import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
+import io.mpreg.engine.pubsub.cluster.protocol.Demand;
+import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
+import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
+import io.mpreg.engine.pubsub.publish.Forwarder;
+import io.mpreg.engine.route.Interest;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.RouteReceiver;
+import io.mpreg.engine.route.RouteResult;
+import io.mpreg.engine.route.Target;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Distributes the messages that begin on this node: to local receivers, and once to each interested
+ * node. Each group and each queue name is served by one node.
+ *
+ * <p><b>Threads.</b> Publications need the sequencer lock; events come on any thread.
+ */
+final class Fanout implements Forwarder {
+    /** The events that every node publishes about the same fact. */
+    private static final String NODE_LOCAL = TopicName.CONTROL_PREFIX + "gossip.";
+
+    private static final long RETRY_AFTER_MS = 250;
+
+    private final TopicPeers peers;
+    private final ExchangeContext shared;
+    private final Backlog backlog;
+    private final GroupRelay relay;
+
+    /** Guarded by the sequencer lock. */
+    private final List<CompletableFuture<?>> pauses = new ArrayList<>();
+
+    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay) {
+        this.peers = peers;
+        this.shared = peers.shared;
+        this.backlog = backlog;
+        this.relay = relay;
+    }
+
+    /** Returns whether the messages of a topic go to other nodes. */
+    static boolean travels(TopicName topic) {
+        return !topic.value().startsWith(NODE_LOCAL);
+    }
+
+    @Override
+    public Distribution plan(UnifiedMessage message, boolean blocking, int acks) {
+        Plan plan = new Plan(message, shared.router.route(message), blocking, acks);
+        if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            plan.guarantee();
+        }
+        for (int i = 0; i < plan.stops.size(); i++) {
+            TopicPeer peer = plan.stops.get(i).peer;
+            if (peer.link.isFull()) {
+                throw refusal(message, peer.member.node());
+            }
+        }
+        return plan;
+    }
+
+    private MpregException refusal(UnifiedMessage message, String node) {
+        peers.refused.increment();
+        return MpregLimitException.refusal(
+                "the message on '"
+                        + message.topic()
+                        + "' was not published: node '"
+                        + node
+                        + "' has receivers for it, and the messages that wait for that node fill their buffer. Publish it again later, or wait for receipts before publishing more",
+                Map.of(
+                        "node",
+                        node,
+                        "limit",
+                        Math.min(TopicLink.MAX_BYTES, peers.maxBytes),
+                        "retryAfterMs",
+                        RETRY_AFTER_MS));
+    }
+
+    /** Distributes an event, which can neither wait nor be refused. */
+    void dispatch(UnifiedMessage event, RouteResult route) {
+        Plan plan = new Plan(event, route, false, 1);
+        for (Stop stop : plan.stops) {
+            if (stop.peer.link.isFull()) {
+                peers.lost.increment();
+            } else {
+                stop.peer.link.send(event, RunWriter.NOT_RETAINED, stop.assignment(1, 0, false));
+            }
+        }
+        plan.deliverHere();
+    }
+
+    @Override
+    public @Nullable CompletableFuture<Void> takePause() {
+        if (pauses.isEmpty()) {
+            return null;
+        }
+        CompletableFuture<Void> all =
+                CompletableFuture.allOf(pauses.toArray(CompletableFuture[]::new));
+        pauses.clear();
+        return all;
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future) {
+        peers.await(future);
+    }
+
+    /**
+     * Chooses one node for each queue name on a route: this one if it has the queue, or else always
+     * the same other.
+     */
+    Map<String, Member> queues(RouteResult route) {
+        Map<String, Member> chosen = new TreeMap<>();
+        for (Target target : route.targets()) {
+            Member node =
+                    target.interest() instanceof RemoteInterest remote ? remote.owner : peers.self;
+            chosen.merge(
+                    target.interest().id(),
+                    node,
+                    (one, other) -> rank(target, one) >= rank(target, other) ? one : other);
+        }
+        return chosen;
+    }
+
+    private long rank(Target queue, Member node) {
+        return node.equals(peers.self)
+                ? Long.MAX_VALUE
+                : SubscriberGroup.affinity(queue.interest().id(), node.node());
+    }
+
+    private static <T> List<T> with(List<T> list, T more) {
+        List<T> longer = list.isEmpty() ? new ArrayList<>(2) : list;
+        longer.add(more);
+        return longer;
+    }
+
+    /** A node that gets a message. */
+    private static final class Stop {
+        final TopicPeer peer;
+        List<String> groups = List.of();
+        List<String> queues = List.of();
+        boolean blocks;
+        boolean stores;
+
+        Stop(TopicPeer peer) {
+            this.peer = peer;
+        }
+
+        Assignment assignment(int acks, long ticket, boolean blocking) {
+            return ticket == 0 && groups.isEmpty()
+                    ? Assignment.NONE
+                    : new Assignment(groups, queues, acks, ticket, blocking, 0);
+        }
+    }
+
+    /** The receivers of one message. */
+    private final class Plan implements Distribution {
+        private final UnifiedMessage message;
+        private final List<Target> targets;
+        private final boolean blocking;
+        private final int acks;
+        private List<Stop> stops = List.of();
+
+        /** The groups with candidates on other nodes. */
+        private Map<String, GroupCandidates> spanning = Map.of();
+
+        /** Those of them that this node serves. */
+        private List<SubscriberGroup> served = List.of();
+
+        private @Nullable StorageOutcomes outcomes;
+
+        Plan(UnifiedMessage message, RouteResult route, boolean blocking, int acks) {
+            this.message = message;
+            this.targets = route.targets();
+            this.blocking = blocking;
+            this.acks = acks;
+            if (route.leavesNode() && travels(message.topic())) {
+                findNodes();
+            }
+        }
+
+        private void findNodes() {
+            List<RemoteInterest> extras = List.of();
+            for (int i = 0; i < targets.size(); i++) {
+                Interest interest = targets.get(i).interest();
+                if (interest instanceof RemoteInterest.Members members) {
+                    candidate(members);
+                } else if (interest instanceof RemoteInterest remote) {
+                    if (remote.demand == Demand.PLAIN) {
+                        stop(remote.owner);
+                    } else {
+                        extras = with(extras, remote);
+                    }
+                }
+            }
+            if (!spanning.isEmpty()) {
+                placeGroups();
+            }
+            for (int i = 0; i < extras.size(); i++) {
+                Stop stop = find(extras.get(i).owner);
+                if (stop != null) {
+                    stop.blocks |= extras.get(i).demand == Demand.BLOCKING;
+                    stop.stores |= extras.get(i).demand == Demand.PERSISTENT;
+                }
+            }
+        }
+
+        private void candidate(RemoteInterest.Members members) {
+            if (members.wants(message)) {
+                spanning = spanning.isEmpty() ? new HashMap<>(4) : spanning;
+                spanning.computeIfAbsent(
+                                members.id(),
+                                name -> new GroupCandidates(message, peers.self, members.turns))
+                        .add(members);
+            }
+        }
+
+        private void placeGroups() {
+            for (Target target : targets) {
+                if (target.interest() instanceof SubscriberGroup group) {
+                    GroupCandidates candidates = spanning.get(group.id());
+                    if (candidates != null) {
+                        candidates.add(group);
+                    }
+                }
+            }
+            spanning.forEach(
+                    (name, candidates) -> {
+                        Member node = candidates.choose();
+                        if (node.equals(peers.self)) {
+                            served = with(served, Objects.requireNonNull(candidates.local()));
+                        } else {
+                            Stop stop = stop(node);
+                            stop.groups = with(stop.groups, name);
+                        }
+                    });
+        }
+
+        /** Adds the queues of other nodes, and makes the receipt wait for the nodes' reports. */
+        void guarantee() {
+            outcomes = shared.outcomes();
+            RouteResult bound = shared.router.route(message.withKind(MessageKind.QUEUE));
+            if (bound.leavesNode()) {
+                queues(bound)
+                        .forEach(
+                                (queue, node) -> {
+                                    if (!node.equals(peers.self)) {
+                                        Stop stop = stop(node);
+                                        stop.queues = with(stop.queues, queue);
+                                        stop.stores = true;
+                                    }
+                                });
+            }
+        }
+
+        private @Nullable Stop find(Member node) {
+            for (int i = 0; i < stops.size(); i++) {
+                if (stops.get(i).peer.member.equals(node)) {
+                    return stops.get(i);
+                }
+            }
+            return null;
+        }
+
+        private Stop stop(Member node) {
+            Stop stop = find(node);
+            if (stop == null) {
+                stop = new Stop(peers.of(node));
+                stops = with(stops, stop);
+            }
+            return stop;
+        }
+
+        @Override
+        public int deliver() {
+            // Other nodes come first, because a local receiver may publish in turn.
+            send(backlog.isOff() ? RunWriter.NOT_RETAINED : backlog.end() - 1);
+            return stops.size() + deliverHere();
+        }
+
+        @Override
+        public void repeat() {
+            send(RunWriter.NOT_RETAINED);
+        }
+
+        private void send(long sequence) {
+            for (int i = 0; i < stops.size(); i++) {
+                Stop stop = stops.get(i);
+                boolean waits = blocking && stop.blocks;
+                long ticket = outcomes != null || waits ? peers.numbers.incrementAndGet() : 0;
+                if (outcomes != null) {
+                    outcomes.expect(stop.peer.expect(ticket, stop.stores, waits));
+                } else {
+                    CompletableFuture<?> pause =
+                            waits ? stop.peer.expect(ticket, false, true) : stop.peer.link.pause();
+                    if (pause != null && !pauses.contains(pause)) {
+                        pauses.add(pause);
+                    }
+                }
+                stop.peer.link.send(message, sequence, stop.assignment(acks, ticket, waits));
+            }
+        }
+
+        int deliverHere() {
+            int matched = served.size();
+            for (int i = 0; i < served.size(); i++) {
+                SubscriberGroup group = served.get(i);
+                relay.serve(group.id(), group, message, 0, blocking && group.blocks());
+            }
+            for (int i = 0; i < targets.size(); i++) {
+                Interest interest = targets.get(i).interest();
+                if (interest instanceof SubscriberGroup group) {
+                    if (!spanning.containsKey(group.id())) {
+                        group.accept(message);
+                        matched += group.wants(message) ? 1 : 0;
+                    }
+                } else if (interest instanceof RouteReceiver receiver) {
+                    receiver.accept(message);
+                    matched += receiver instanceof Subscriber one && one.wants(message) ? 1 : 0;
+                }
+            }
+            return matched;
+        }
+    }
+}

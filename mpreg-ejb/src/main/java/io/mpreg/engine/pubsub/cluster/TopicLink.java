@@ -1,0 +1,341 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
+import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ordered stream of records to one node. Records are gathered into runs, and at most a window
+ * of them is on its way or unhandled. Beyond the window they wait here: first publishers are
+ * slowed, then refused.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads. One thread at a time sends, outside the
+ * lock.
+ */
+final class TopicLink {
+    /** The waiting bytes at which publications are refused. */
+    static final long MAX_BYTES = 32 << 20;
+
+    private static final int RUN_BYTES = 60 << 10;
+
+    /**
+     * The cost of a message beyond its bytes, so that a window of small messages fits a
+     * subscriber's buffer.
+     */
+    private static final int MESSAGE_COST = 512;
+
+    private static final long WINDOW = 2 << 20;
+    private static final long CREDIT_STEP = WINDOW / 4;
+
+    /** The waiting cost at which publishers are slowed. */
+    private static final long CONGESTED = WINDOW / 2;
+
+    /** A flush this soon after the last one goes to a worker, so that more records can join it. */
+    private static final long BUSY_NANOS = 50_000;
+
+    /** The longest pause of a publisher, and the time after which a shut window is probed. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private static final Duration DRAIN_TIME = Duration.ofSeconds(3);
+
+    private record Run(FrameType type, byte[] bytes, int messages) {
+        long cost() {
+            return bytes.length + (long) MESSAGE_COST * messages;
+        }
+    }
+
+    private final TopicPeers peers;
+    private final Member to;
+    private final Runnable flush = this::flush;
+    private final Runnable flushSoon = this::flushSoon;
+    private volatile long flushedNanos;
+
+    // The finished runs that wait; written under the lock.
+    private volatile long waitingBytes;
+    private volatile long waitingCost;
+
+    // Guarded by this. Positions are sums of costs.
+    private final RunWriter writer = new RunWriter();
+    private final ArrayDeque<Run> waiting = new ArrayDeque<>();
+    private int messages;
+    private boolean stored;
+    private boolean flushing;
+    private long position;
+    private long requested;
+    private long credited;
+    private boolean probing;
+
+    /** Whether a pause passed without credit; publishers then stop waiting for this node. */
+    private boolean stalled;
+
+    private @Nullable CompletableFuture<Void> relief;
+    private @Nullable CompletableFuture<Void> drained;
+
+    TopicLink(TopicPeers peers, Member to) {
+        this.peers = peers;
+        this.to = to;
+        this.flushedNanos = peers.clock.nanos() - BUSY_NANOS;
+    }
+
+    /** Returns whether further messages must be refused. */
+    boolean isFull() {
+        return waitingCost > CONGESTED
+                && (waitingBytes > MAX_BYTES || peers.account.used() > peers.maxBytes);
+    }
+
+    void send(UnifiedMessage message, long sequence, Assignment assignment) {
+        boolean start;
+        synchronized (this) {
+            writer.message(message, sequence, assignment);
+            messages++;
+            stored |= assignment.ticket() != 0 && message.guarantee() != Guarantee.FIRE_AND_FORGET;
+            start = written();
+        }
+        if (start) {
+            peers.shared.sequencer.defer(assignment.ticket() == 0 ? flushSoon : flush);
+        }
+    }
+
+    /** Sends a record other than a message. */
+    void send(Consumer<RunWriter> record) {
+        boolean start;
+        synchronized (this) {
+            record.accept(writer);
+            start = written();
+        }
+        if (start) {
+            peers.shared.sequencer.defer(flush);
+        }
+    }
+
+    /* Returns whether the caller must flush. */
+    private boolean written() {
+        if (writer.size() >= RUN_BYTES || (long) messages * MESSAGE_COST >= CREDIT_STEP) {
+            finishRun();
+        }
+        return claimFlush();
+    }
+
+    private boolean claimFlush() {
+        boolean claimed = !flushing && isOpen();
+        flushing |= claimed;
+        return claimed;
+    }
+
+    private boolean isOpen() {
+        return position - credited < WINDOW;
+    }
+
+    private void finishRun() {
+        Run run =
+                new Run(
+                        stored ? TopicFrames.STORED_RUN : TopicFrames.RUN,
+                        writer.finish(),
+                        messages);
+        messages = 0;
+        stored = false;
+        waiting.add(run);
+        book(run, 1);
+    }
+
+    private synchronized void book(Run run, int sign) {
+        waitingBytes += (long) sign * run.bytes.length;
+        waitingCost += sign * run.cost();
+        if (sign > 0) {
+            peers.account.add(run.bytes.length);
+        } else {
+            peers.account.release(run.bytes.length);
+        }
+    }
+
+    private void flushSoon() {
+        if (peers.clock.nanos() - flushedNanos < BUSY_NANOS) {
+            peers.execute(flush);
+        } else {
+            flush();
+        }
+    }
+
+    private void flush() {
+        Run run = next();
+        for (long budget = WINDOW; run != null; run = next()) {
+            if (!offer(run)) {
+                return;
+            }
+            budget -= Math.max(run.cost(), RUN_BYTES);
+            if (budget <= 0) {
+                // This thread has other work, and publishers could keep it here for good.
+                peers.execute(flush);
+                break;
+            }
+        }
+        flushedNanos = peers.clock.nanos();
+        wake();
+    }
+
+    /* Returns false if the run waits for room in the lane; the flush then goes on by itself. */
+    private boolean offer(Run run) {
+        SendResult result = peers.cluster.send(to, Lane.MESSAGES, run.type, run.bytes);
+        if (result == SendResult.FULL) {
+            peers.cluster.whenWritable(
+                    to,
+                    Lane.MESSAGES,
+                    () ->
+                            peers.execute(
+                                    () -> {
+                                        if (offer(run)) {
+                                            flush();
+                                        }
+                                    }));
+            return false;
+        }
+        if (result == SendResult.QUEUED) {
+            peers.sent.add(run.messages);
+        } else {
+            peers.lost.add(run.messages);
+            peers.lose(to);
+        }
+        return true;
+    }
+
+    /* Takes the next run within the window, or ends the flush. */
+    private synchronized @Nullable Run next() {
+        if (isOpen() && waiting.isEmpty() && writer.size() > 0) {
+            finishRun();
+        }
+        Run run = isOpen() ? waiting.poll() : null;
+        if (run == null) {
+            flushing = false;
+            probeLater();
+            return null;
+        }
+        book(run, -1);
+        position += run.cost();
+        boolean asks = position - requested >= CREDIT_STEP;
+        requested = asks ? position : requested;
+        RunWriter.stamp(run.bytes, peers.clock.millis(), asks ? position : 0);
+        return run;
+    }
+
+    /* Credit can be lost with a connection, so a window that stays shut asks again. */
+    private synchronized void probeLater() {
+        if (!probing && !isOpen()) {
+            probing = true;
+            long before = credited;
+            peers.later(PATIENCE, () -> probe(before));
+        }
+    }
+
+    private void probe(long before) {
+        long asked;
+        synchronized (this) {
+            probing = false;
+            asked = credited == before ? position : 0;
+            probeLater();
+        }
+        if (asked != 0) {
+            peers.cluster.send(
+                    to,
+                    Lane.MESSAGES,
+                    TopicFrames.RUN,
+                    RunWriter.stamp(new RunWriter().finish(), peers.clock.millis(), asked));
+        }
+    }
+
+    /** Opens the window up to a position that the node has handled. */
+    void credit(long handled) {
+        boolean start;
+        synchronized (this) {
+            credited = Math.max(credited, Math.min(handled, position));
+            stalled = false;
+            start = claimFlush();
+        }
+        if (start) {
+            flush();
+        }
+    }
+
+    /** Returns the future that a publisher should wait for; null if it may go on. */
+    @Nullable CompletableFuture<Void> pause() {
+        return waitingCost > CONGESTED ? relief() : null;
+    }
+
+    private synchronized @Nullable CompletableFuture<Void> relief() {
+        if (relief == null && !stalled && waitingCost > CONGESTED) {
+            long before = credited;
+            CompletableFuture<Void> made = new CompletableFuture<>();
+            Timers.Timer timeout =
+                    peers.shared.platform.timers().schedule(PATIENCE, () -> endPause(made, before));
+            made.whenComplete((done, failure) -> timeout.cancel());
+            relief = made;
+        }
+        return relief;
+    }
+
+    private void endPause(CompletableFuture<Void> pause, long before) {
+        synchronized (this) {
+            if (relief == pause) {
+                relief = null;
+                stalled = credited == before;
+            }
+        }
+        pause.complete(null);
+    }
+
+    private void wake() {
+        CompletableFuture<Void> relieved = null;
+        CompletableFuture<Void> empty;
+        synchronized (this) {
+            if (waitingCost <= CONGESTED / 2) {
+                relieved = relief;
+                relief = null;
+            }
+            empty = !flushing && waiting.isEmpty() && writer.size() == 0 ? drained : null;
+        }
+        if (relieved != null) {
+            relieved.complete(null);
+        }
+        if (empty != null) {
+            empty.complete(null);
+        }
+    }
+
+    /** Returns a future that completes when no record waits, or after a few seconds. */
+    CompletableFuture<Void> drain() {
+        CompletableFuture<Void> empty = new CompletableFuture<>();
+        synchronized (this) {
+            drained = empty;
+        }
+        Timers.Timer timeout =
+                peers.shared.platform.timers().schedule(DRAIN_TIME, () -> empty.complete(null));
+        wake();
+        return empty.whenComplete((done, failure) -> timeout.cancel());
+    }
+
+    /** Counts the waiting messages as lost, and opens the window. */
+    void reset() {
+        synchronized (this) {
+            finishRun();
+            for (Run run : waiting) {
+                book(run, -1);
+                peers.lost.add(run.messages);
+            }
+            waiting.clear();
+            credited = position;
+            stalled = false;
+        }
+        wake();
+    }
+}

@@ -1,0 +1,131 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The state of pub/sub for each other node, with the services and counters that all of them share.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class TopicPeers {
+    private static final Duration RETRY = Duration.ofMillis(50);
+
+    final Cluster cluster;
+    final Member self;
+    final ExchangeContext shared;
+    final Clock clock;
+    final RunReader.Names names;
+
+    /** The bytes that wait for other nodes. */
+    final MemoryAccount account;
+
+    /** The limit of that account. */
+    final long maxBytes;
+
+    final LongAdder sent = new LongAdder();
+    final LongAdder received = new LongAdder();
+    final LongAdder handedOver = new LongAdder();
+    final LongAdder refused = new LongAdder();
+    final LongAdder truncated = new LongAdder();
+    final LongAdder lost = new LongAdder();
+    final LongAdder unanswered = new LongAdder();
+
+    /** The source of tickets and replay ids. */
+    final AtomicLong numbers = new AtomicLong();
+
+    private final Map<Member, TopicPeer> peers = new ConcurrentHashMap<>();
+
+    TopicPeers(Cluster cluster, ExchangeContext shared, MemoryBudget memory) {
+        this.cluster = cluster;
+        this.self = cluster.self();
+        this.shared = shared;
+        this.clock = shared.platform.clock();
+        this.names = new RunReader.Names(shared.node.cluster());
+        this.account = memory.account("pubsub.cluster");
+        this.maxBytes = memory.limit() / 4;
+    }
+
+    TopicPeer of(Member member) {
+        TopicPeer known = peers.get(member);
+        return known != null
+                ? known
+                : peers.computeIfAbsent(member, absent -> new TopicPeer(this, member));
+    }
+
+    /** Returns the other members. */
+    List<Member> others() {
+        return cluster.members().stream().filter(member -> !member.equals(self)).toList();
+    }
+
+    /** Gives up everything that is in flight to a member. */
+    void lose(Member member) {
+        TopicPeer peer =
+                cluster.members().contains(member) ? peers.get(member) : peers.remove(member);
+        if (peer != null) {
+            peer.reset("the connection to it was lost");
+        }
+    }
+
+    /** Asks a member, and counts a failure. */
+    CompletableFuture<byte[]> ask(Member member, FrameType type, byte[] question) {
+        return cluster.ask(member, Lane.BULK, type, question, TopicFrames.ANSWER_TIME)
+                .whenComplete((answer, failure) -> unanswered.add(failure == null ? 0 : 1));
+    }
+
+    /** Runs a task on a worker, as soon as there is one. */
+    void execute(Runnable task) {
+        try {
+            shared.platform.workers().execute(task);
+        } catch (RuntimeException noThread) {
+            if (shared.isClosed()) {
+                task.run();
+            } else {
+                later(RETRY, task);
+            }
+        }
+    }
+
+    /** Runs a task on a worker after a delay. */
+    Timers.Timer later(Duration delay, Runnable task) {
+        return shared.platform.timers().schedule(delay, () -> execute(task));
+    }
+
+    /** Waits until a future is done, however it ends. */
+    void await(CompletableFuture<?> future) {
+        if (!future.isDone()) {
+            cluster.await(future.handle((value, failure) -> true));
+        }
+    }
+
+    /** Sends the waiting messages to the nodes that still take them. */
+    void close() {
+        await(
+                CompletableFuture.allOf(
+                        peers.values().stream()
+                                .map(TopicPeer::handled)
+                                .toArray(CompletableFuture[]::new)));
+        await(
+                CompletableFuture.allOf(
+                        peers.values().stream()
+                                .map(peer -> peer.link.drain())
+                                .toArray(CompletableFuture[]::new)));
+        peers.values().forEach(peer -> peer.reset("this node is stopping"));
+    }
+}

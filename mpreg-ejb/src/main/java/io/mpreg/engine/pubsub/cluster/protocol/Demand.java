@@ -1,0 +1,27 @@
+package io.mpreg.engine.pubsub.cluster.protocol;
+
+/**
+ * The reason why a node wants the messages of a pattern. Each is a kind of catalog entry, whose key
+ * is the pattern.
+ */
+public enum Demand {
+    /** Subscribers outside groups, and cache rules. */
+    PLAIN("interest"),
+    /** Subscribers with the policy BLOCK, for which a publisher may have to wait. */
+    BLOCKING("blocking-interest"),
+    /** Persistent durable names, whose node must confirm guaranteed messages. */
+    PERSISTENT("persistent-interest"),
+    /** A queue binding; in the key, a blank and the queue's name follow the pattern. */
+    BINDING("binding");
+
+    private final String kind;
+
+    Demand(String kind) {
+        this.kind = kind;
+    }
+
+    /** Returns the kind of the catalog entries. */
+    public String kind() {
+        return kind;
+    }
+}

@@ -1,0 +1,93 @@
+package io.mpreg.engine.pubsub.cluster.protocol;
+
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The frames of pub/sub between nodes. A body is a list of records, each with a type and a length.
+ * Readers skip unknown records and the unknown end of a record, so a later version may add both.
+ */
+public final class TopicFrames {
+    /** A run of records that can be handled without waiting. */
+    public static final FrameType RUN = new FrameType(16, "topic run");
+
+    /** A run with guaranteed messages, which may wait for a store. */
+    public static final FrameType STORED_RUN = new FrameType(17, "stored topic run");
+
+    /** The position up to which runs have been handled. */
+    public static final FrameType CREDIT = new FrameType(18, "topic credit");
+
+    public static final FrameType BACKLOG = new FrameType(19, "backlog");
+    public static final FrameType LATEST = new FrameType(20, "latest");
+    public static final FrameType EXPLAIN = new FrameType(21, "explain");
+    public static final FrameType WAITS = new FrameType(22, "event waits");
+
+    /** The request of a stopping node, answered behind the messages that wait for it. */
+    public static final FrameType DRAIN = new FrameType(23, "topic drain");
+
+    /** The time that a node has to answer a question. */
+    public static final Duration ANSWER_TIME = Duration.ofSeconds(5);
+
+    /** The type of the record that ends a list. */
+    static final int END = 0;
+
+    private static final int ONLY_RECORD = 1;
+
+    private TopicFrames() {}
+
+    /** Writes a body that consists of one record. */
+    public static byte[] body(Consumer<BinaryWriter> fields) {
+        BinaryWriter out = new BinaryWriter().begin(ONLY_RECORD);
+        fields.accept(out);
+        return out.end().toBytes();
+    }
+
+    /** Opens a body that consists of one record. */
+    public static BinaryReader fields(byte[] body) {
+        BinaryReader in = new BinaryReader(body, 0, body.length, null);
+        in.next();
+        return in;
+    }
+
+    /** Writes a list of strings. */
+    public static void writeTexts(BinaryWriter out, Collection<String> texts) {
+        out.number(texts.size());
+        texts.forEach(out::text);
+    }
+
+    /** Reads a list of strings. */
+    public static List<String> readTexts(BinaryReader in) {
+        List<String> texts = new ArrayList<>();
+        for (long left = in.number(); left > 0; left--) {
+            texts.add(in.name());
+        }
+        return texts;
+    }
+
+    /** Writes a list of patterns. */
+    public static void writePatterns(BinaryWriter out, Collection<TopicPattern> patterns) {
+        writeTexts(out, patterns.stream().map(TopicPattern::value).toList());
+    }
+
+    /** Reads a list of patterns. */
+    public static List<TopicPattern> readPatterns(BinaryReader in) {
+        return readTexts(in).stream().map(TopicPattern::of).toList();
+    }
+
+    /** Reads a constant by its name; one that only a later version knows becomes the fallback. */
+    public static <E extends Enum<E>> E readConstant(BinaryReader in, E fallback) {
+        String name = in.name();
+        try {
+            return Enum.valueOf(fallback.getDeclaringClass(), name);
+        } catch (IllegalArgumentException unknown) {
+            return fallback;
+        }
+    }
+}

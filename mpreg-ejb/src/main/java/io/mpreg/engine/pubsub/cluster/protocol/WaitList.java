@@ -1,0 +1,27 @@
+package io.mpreg.engine.pubsub.cluster.protocol;
+
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.List;
+
+/**
+ * A change of the patterns that a node's commands wait for.
+ *
+ * @param complete whether {@code added} replaces all earlier patterns
+ */
+public record WaitList(boolean complete, List<TopicPattern> added, List<TopicPattern> removed) {
+    public byte[] toBytes() {
+        return TopicFrames.body(
+                out -> {
+                    out.octet(complete ? 1 : 0);
+                    TopicFrames.writePatterns(out, added);
+                    TopicFrames.writePatterns(out, removed);
+                });
+    }
+
+    public static WaitList of(byte[] body) {
+        BinaryReader in = TopicFrames.fields(body);
+        return new WaitList(
+                in.octet() != 0, TopicFrames.readPatterns(in), TopicFrames.readPatterns(in));
+    }
+}

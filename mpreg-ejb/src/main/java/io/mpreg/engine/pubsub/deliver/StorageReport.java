@@ -1,0 +1,34 @@
+package io.mpreg.engine.pubsub.deliver;
+
+import io.mpreg.api.MpregException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcomes of a guaranteed publication on one node, for the publisher's node.
+ *
+ * @param duplicate whether the node knew the message's id
+ */
+public record StorageReport(List<Outcome> outcomes, boolean duplicate) {
+    /** The report of a node that stores nothing. */
+    public static final StorageReport NOTHING = new StorageReport(List.of(), false);
+
+    /** The kinds of places that store or refuse a message. */
+    public enum Place {
+        QUEUE,
+        DURABLE_NAME,
+        NODE
+    }
+
+    /**
+     * The outcome at one place.
+     *
+     * @param failure null if the message is stored
+     */
+    public record Outcome(Place place, String name, @Nullable MpregException failure) {}
+
+    /** Creates the report of a node that refused the message or did not answer. */
+    public static StorageReport failed(String node, MpregException why) {
+        return new StorageReport(List.of(new Outcome(Place.NODE, node, why)), false);
+    }
+}
