@@ -4,6 +4,7 @@ import io.mpreg.bench.cache.CacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
+import io.mpreg.bench.gate.GateWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
 import io.mpreg.bench.partition.ClusterFaultsWorkload;
@@ -94,6 +95,7 @@ public final class BenchCommand {
         workloads.put("restart", new RestartWorkload(root));
         workloads.put("cluster-faults", new ClusterFaultsWorkload(root));
         workloads.put("router", new RouterWorkload());
+        workloads.put("gate", new GateWorkload(root));
         workloads.put("monitor-cost", new MonitorCostWorkload(root));
         workloads.put("cache", new CacheWorkload(root));
         workloads.put("cluster", new ClusterWorkload(root));

@@ -3,6 +3,7 @@ package io.mpreg.ejb.config;
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
+import io.mpreg.engine.gate.Subject;
 import io.mpreg.engine.session.spi.RuleReview;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,6 +54,10 @@ final class PermissionKeys {
                         new RuleParser(keys, PAGE + "call", roles).patterns(),
                         keys.number(PAGE + "rate", preset.page().rate(), 1, MANY),
                         keys.number(PAGE + "user-rate", preset.page().userRate(), 1, MANY));
+        if (page.members().stream().anyMatch(member -> member.kind() == Subject.Kind.APPLICATION)) {
+            keys.problem(
+                    PAGE + "members is not valid, an application is no page; limit it by rules");
+        }
         double share = keys.fraction("mpreg.security.user-share", preset.userShare());
         if (share == 0) {
             keys.problem(

@@ -13,7 +13,7 @@ import java.util.Set;
  * The systems check the other actions, because they know the topics and names.
  */
 public final class OperationActions {
-    /** Operations that touch only the session itself, or give up something that it holds. */
+    /** Operations that touch only the session itself. */
     private static final Set<String> OWN_SESSION = Set.of("hello", "ping", "credit");
 
     private static final Map<String, Action> ACTIONS = table();
