@@ -13,6 +13,7 @@ import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.cache.RemoteCache;
 import io.mpreg.client.cache.SharedLoads;
 import io.mpreg.client.connection.ClientSettings;
@@ -30,6 +31,7 @@ import io.mpreg.client.route.RemoteRouting;
 import io.mpreg.client.rpc.RemoteProviders;
 import io.mpreg.client.rpc.RemoteRpc;
 import io.mpreg.client.topic.RemoteTopics;
+import io.mpreg.client.transaction.RemoteTransactions;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.QueueForm;
@@ -121,6 +123,11 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public TopicClient topics() {
         return topics;
+    }
+
+    @Override
+    public TransactionClient transactions() {
+        return new RemoteTransactions(connection);
     }
 
     @Override

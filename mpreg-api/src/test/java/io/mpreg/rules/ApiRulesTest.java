@@ -43,6 +43,7 @@ class ApiRulesTest {
         "io.mpreg.client.topic",
         "io.mpreg.client.queue",
         "io.mpreg.client.rpc",
+        "io.mpreg.client.transaction",
         "io.mpreg.client.cache",
         "io.mpreg.client.monitor",
         "io.mpreg.client.route"

@@ -60,7 +60,7 @@ public interface TransactionClient {
     /**
      * Drops the operations of a prepared transaction.
      *
-     * @return false if the node holds no such transaction
+     * @return false if the node does not know the transaction
      */
     boolean rollback(Ulid transaction);
 

@@ -26,7 +26,7 @@ public final class QueueFrames {
                 reply.flag("paused"));
     }
 
-    private static QueueSettings settings(Fields config) {
+    static QueueSettings settings(Fields config) {
         return new QueueSettings(
                 config.choice("type", QueueType.class, QueueType.FIFO),
                 config.integer("maxDepth"),

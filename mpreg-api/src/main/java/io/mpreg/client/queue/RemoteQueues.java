@@ -16,7 +16,9 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -70,10 +72,9 @@ public final class RemoteQueues implements QueueClient {
         return Request.op(op).with("queue", queue);
     }
 
-    @Override
-    public boolean create(QueueSpec spec) {
+    private static Request described(String op, QueueSpec spec) {
         Request request =
-                on("queue.create", spec.name())
+                on(op, spec.name())
                         .with("type", spec.type().name())
                         .millis("ackTimeoutMs", spec.ackTimeout())
                         .millis("ttlMs", spec.timeToLive())
@@ -86,12 +87,28 @@ public final class RemoteQueues implements QueueClient {
         spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
         spec.maxDepth().ifPresent(depth -> request.with("maxDepth", depth));
         spec.maxRetries().ifPresent(times -> request.with("maxRetries", times));
-        Fields reply = ask(request);
+        return request;
+    }
+
+    @Override
+    public QueueSettings configure(QueueSpec spec) {
+        Request request = described("queue.configure", spec);
+        // In a specification these two values stand for "unchanged".
+        request.fields().remove("type", QueueType.FIFO.name());
+        request.fields().remove("singleActive", false);
+        return QueueFrames.settings(
+                ClientFailures.awaitNewOperation(request.op(), connection.request(request))
+                        .object("config"));
+    }
+
+    @Override
+    public boolean create(QueueSpec spec) {
+        Fields reply = ask(described("queue.create", spec));
         Map<?, ?> differs = reply.object("differs").fields();
         if (!differs.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "queue ''{0}'' exists, with other settings than asked for: {1}",
+                    "queue ''{0}'' exists, with other settings than asked for: {1}; QueueClient.configure changes them",
                     spec.name(),
                     differs);
         }

@@ -3,6 +3,7 @@ package io.mpreg.client.request;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Fields;
 import java.net.URI;
@@ -86,6 +87,18 @@ public final class ClientFailures {
                     ErrorCode.CANCELLED, "interrupted while waiting for the node", Map.of(), e);
         } catch (ExecutionException e) {
             throw withCallSite(unwrapped(e));
+        }
+    }
+
+    /** Waits for the reply to an operation that nodes of version 0.1 do not have. */
+    public static <T> T awaitNewOperation(String op, CompletionStage<T> stage) {
+        try {
+            return await(stage);
+        } catch (MpregRequestException e) {
+            throw "op".equals(e.details().get("field"))
+                    ? MpregRequestException.field(
+                            "op", "the node is too old for '" + op + "'; upgrade the node")
+                    : e;
         }
     }
 

@@ -178,7 +178,8 @@ public final class DeferredForm {
         }
     }
 
-    private static DeferredOperation read(Fields fields, Payload payload) {
+    /** Reads an object whose payload is given apart. */
+    public static DeferredOperation read(Fields fields, Payload payload) {
         Ulid id = fields.ulid("operation");
         String target = fields.text("target");
         DeferredOperation.Kind kind =

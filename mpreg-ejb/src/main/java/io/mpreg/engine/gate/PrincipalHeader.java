@@ -69,6 +69,13 @@ public final class PrincipalHeader {
         return new Headers(stamped);
     }
 
+    /** Stamps the headers of any caller. */
+    public static Headers of(Caller caller, Headers headers) {
+        return caller.origin() == Caller.Origin.REMOTE
+                ? new PrincipalHeader(caller).stamp(headers)
+                : ofLocal(caller, headers);
+    }
+
     private static boolean namesSender(Headers headers) {
         for (String name : headers.values().keySet()) {
             if (isReserved(name)) {

@@ -130,6 +130,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     @Override
     public void left(String application) {
+        systems.transactions().left(application);
         cleanup.begin();
     }
 

@@ -11,6 +11,7 @@ import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.cache.CacheClients;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -19,6 +20,7 @@ import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.transaction.LocalTransactions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +35,7 @@ final class NodeClient implements SessionClient {
     private final RpcClient rpc;
     private final TopicClient topics;
     private final QueueClient queues;
+    private final LocalTransactions transactions;
     private final CacheClients regions;
     private final RoutingClient routing;
 
@@ -48,6 +51,7 @@ final class NodeClient implements SessionClient {
         this.rpc = systems.rpc().client(on(calls, context));
         this.topics = systems.exchange().client(context);
         this.queues = systems.queues().client(on(queueing, context));
+        this.transactions = systems.transactions().client(context);
         this.regions = systems.cache().clients(context);
         this.routing = new NodeRouting(systems.policies(), systems.router(), permissions);
     }
@@ -75,6 +79,16 @@ final class NodeClient implements SessionClient {
     @Override
     public Burst burst() {
         return systems.exchange().burst();
+    }
+
+    @Override
+    public TransactionClient transactions() {
+        return transactions;
+    }
+
+    @Override
+    public void disconnected() {
+        transactions.disconnected();
     }
 
     @Override

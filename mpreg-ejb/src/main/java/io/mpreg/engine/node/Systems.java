@@ -21,8 +21,10 @@ import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.transaction.TransactionEngine;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -52,6 +54,7 @@ final class Systems implements AutoCloseable {
     private final DurableStore durables;
     private final QueueEngine queues;
     private final CacheEngine cache;
+    private final TransactionEngine transactions;
 
     /** The started systems in closing order: each comes before the systems that it calls. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -154,6 +157,20 @@ final class Systems implements AutoCloseable {
             }
             exchange.keepPublicationsIn(queues::existing);
             journal().ifPresent(journal -> JournalGauges.register(monitor, journal));
+            transactions =
+                    track(
+                            new TransactionEngine(
+                                    queues.deferred(),
+                                    new SystemTargets(exchange.deferred(), cache, rpc),
+                                    sender ->
+                                            new ClientContext(
+                                                    sender,
+                                                    new PayloadCodec(),
+                                                    gate,
+                                                    platform.workers()),
+                                    platform,
+                                    memory));
+            transactions.gauges(monitor::gauge);
             PubSubGauges.register(monitor, exchange);
             MemoryGauges.register(monitor, memory);
             DenialEvents.register(this);
@@ -236,6 +253,10 @@ final class Systems implements AutoCloseable {
 
     QueueEngine queues() {
         return queues;
+    }
+
+    TransactionEngine transactions() {
+        return transactions;
     }
 
     CacheEngine cache() {

@@ -172,6 +172,11 @@ public final class Exchange implements AutoCloseable {
         return burst;
     }
 
+    /** Returns the publications that wait for a commit. */
+    public DeferredPublications deferred() {
+        return new DeferredPublications(publisher, guaranteed);
+    }
+
     /** Returns the counts since the start. */
     public ExchangeStatistics statistics() {
         shared.events.sweep.flush();

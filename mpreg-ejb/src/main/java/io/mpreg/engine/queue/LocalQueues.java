@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.Correlation;
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
@@ -15,6 +14,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -36,11 +36,9 @@ import io.mpreg.engine.queue.live.QueueWriter;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.System.Logger;
@@ -66,7 +64,6 @@ final class LocalQueues implements QueueClient {
 
     private static final Logger LOG = System.getLogger(LocalQueues.class.getName());
     private static final int TIDY_EVERY = 64;
-    private static final int MAX_TEXT_LENGTH = 1_000;
 
     private final QueueEngine engine;
     private final QueueContext shared;
@@ -109,6 +106,11 @@ final class LocalQueues implements QueueClient {
         return false;
     }
 
+    @Override
+    public QueueSettings configure(QueueSpec spec) {
+        return own(spec.name()).configure(spec);
+    }
+
     private void warn(QueueSpec spec) {
         LiveQueue known = engine.find(spec.name());
         Map<String, QueueSpec.Difference> other =
@@ -116,7 +118,7 @@ final class LocalQueues implements QueueClient {
         if (!other.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "queue ''{0}'' exists, with other settings than asked for: {1}",
+                    "queue ''{0}'' exists, with other settings than asked for: {1}; QueueClient.configure changes them",
                     spec.name(),
                     other);
         }
@@ -242,8 +244,10 @@ final class LocalQueues implements QueueClient {
             throw MpregRequestException.field(
                     "prefetch", "it must not be negative, was " + spec.prefetch());
         }
-        text("consumer", spec.id().orElse("-"));
-        spec.group().filter(name -> !name.isEmpty()).ifPresent(name -> text("group", name));
+        SendTerms.text("consumer", spec.id().orElse("-"));
+        spec.group()
+                .filter(name -> !name.isEmpty())
+                .ifPresent(name -> SendTerms.text("group", name));
         admit(spec.queue());
         permissions.authorizeRead(Action.CONSUME, spec.queue());
         LiveQueue queue = engine.get(spec.queue());
@@ -371,17 +375,18 @@ final class LocalQueues implements QueueClient {
             String name,
             QueueMessage message,
             BiFunction<QueueWriter, StoredMessage, CompletableFuture<SendReceipt>> sending) {
-        DeliveryTerms terms = terms(message);
+        DeliveryTerms terms = SendTerms.of(message, shared);
         MessageContent content = content(message.topic(), message);
         LiveQueue queue = autoCreate ? engine.getOrCreate(name, permissions) : engine.get(name);
         boolean ownLife = message.timeToLive().isPresent();
-        return sending.apply(queue.writer(), stamped(queue, id(message), content, terms, ownLife));
+        return sending.apply(
+                queue.writer(), SendTerms.stamped(queue, id(message), content, terms, ownLife));
     }
 
     private CompletableFuture<RoutedReceipt> route(
             String topic, QueueMessage message, SendStrategy strategy) {
         permissions.authorize(Action.SEND, topic);
-        DeliveryTerms terms = terms(message);
+        DeliveryTerms terms = SendTerms.of(message, shared);
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
         boolean ownLife = message.timeToLive().isPresent();
@@ -392,64 +397,34 @@ final class LocalQueues implements QueueClient {
                 id,
                 queue -> {
                     permissions.authorizeUnlessDenied(Action.SEND, queue.name());
-                    return queue.writer().send(stamped(queue, id, content, terms, ownLife));
+                    return queue.writer()
+                            .send(SendTerms.stamped(queue, id, content, terms, ownLife));
                 });
+    }
+
+    /** Makes the checks of a send, and creates the queue if the send would. */
+    void checkSend(String queue, QueueMessage message) {
+        authorizeSend(queue);
+        SendTerms.of(message, shared);
+        content(message.topic(), message);
+        engine.getOrCreate(queue, permissions);
+    }
+
+    /** Makes the checks of a send on the message's topic, and returns the chosen queues. */
+    List<String> checkSendVia(QueueMessage message, SendStrategy strategy) {
+        String topic = message.topic().orElseThrow();
+        permissions.authorize(Action.SEND, topic);
+        SendTerms.of(message, shared);
+        return topicSending.choose(
+                TopicName.of(topic),
+                strategy,
+                content(message.topic(), message),
+                id(message),
+                permissions);
     }
 
     private Ulid id(QueueMessage message) {
         return message.messageId().orElseGet(shared.ulids::next);
-    }
-
-    /*
-     * Adds the send time, the consumer groups and the queue's defaults to a message.
-     */
-    private StoredMessage stamped(
-            LiveQueue queue,
-            Ulid id,
-            MessageContent content,
-            DeliveryTerms terms,
-            boolean ownLife) {
-        long now = shared.millis();
-        DeliveryTerms timed = terms.in(queue.settings(), now, ownLife);
-        StoredHead head = new StoredHead(queue.number(), id, now, timed, queue.receivers());
-        return new StoredMessage(head, content);
-    }
-
-    private DeliveryTerms terms(QueueMessage message) {
-        if (message.requiredAcks() < 1) {
-            throw MpregRequestException.field(
-                    "requiredAcks", "it must be at least 1, was " + message.requiredAcks());
-        }
-        if (message.requiredAcks() > 1 && message.guarantee() != Guarantee.QUORUM) {
-            throw MpregRequestException.field(
-                    "requiredAcks", "it needs the guarantee QUORUM, was " + message.guarantee());
-        }
-        message.dedupeId().ifPresent(id -> text("dedupeId", id));
-        message.orderingKey().ifPresent(key -> text("orderingKey", key));
-        QueueArguments.notNegative("delayMs", message.delay());
-        boolean waits = !message.delay().isZero() || message.deliverAt().isPresent();
-        if (message.guarantee() == Guarantee.FIRE_AND_FORGET && waits) {
-            throw MpregRequestException.field(
-                    "delayMs", "a FIRE_AND_FORGET message cannot be delayed");
-        }
-        boolean timed = waits || message.timeToLive().isPresent();
-        long now = timed ? shared.millis() : 0;
-        long due = message.delay().isZero() ? 0 : Deadlines.after(now, message.delay());
-        // A time in the past means now, even if the queue has a delay.
-        long notBefore =
-                message.deliverAt().map(time -> Math.max(now, Deadlines.millis(time))).orElse(0L);
-        return new DeliveryTerms(
-                        message.guarantee(),
-                        message.priority(),
-                        Math.max(due, notBefore),
-                        message.timeToLive()
-                                .flatMap(QueueArguments::lifetime)
-                                .map(life -> Deadlines.after(now, life))
-                                .orElse(DeliveryTerms.NEVER),
-                        message.orderingKey(),
-                        message.dedupeId(),
-                        message.requiredAcks())
-                .canonical();
     }
 
     private MessageContent content(Optional<String> topic, QueueMessage message) {
@@ -460,14 +435,6 @@ final class LocalQueues implements QueueClient {
                 PrincipalHeader.ofLocal(context.caller(), Correlation.onto(message.headers()));
         context.gate().admitHeaders(context.caller(), headers);
         return new MessageContent(topic, headers, context.encode(message.payload()));
-    }
-
-    private static void text(String field, String text) {
-        if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
-            throw MpregRequestException.field(
-                    field,
-                    "it must have 1 to " + MAX_TEXT_LENGTH + " characters, has " + text.length());
-        }
     }
 
     private static int atLeastOne(int limit) {

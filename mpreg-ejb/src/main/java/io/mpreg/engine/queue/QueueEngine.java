@@ -49,6 +49,7 @@ public final class QueueEngine implements AutoCloseable {
     private final ConcurrentMap<String, LiveQueue> queues = new ConcurrentHashMap<>();
     private final ReentrantLock creationLock = new ReentrantLock();
     private final TopicSender topicSending;
+    private final DeferredSends deferred;
     private int numbers;
     private volatile boolean closed;
 
@@ -86,6 +87,7 @@ public final class QueueEngine implements AutoCloseable {
         queues.putAll(recovered.queues());
         shared.account.add(queues.size() * LiveQueue.BYTES);
         numbers = recovered.highestNumber();
+        deferred = new DeferredSends(this, shared, topicSending, recovered.notes());
     }
 
     private static long seed(UlidSource ulids) {
@@ -95,6 +97,11 @@ public final class QueueEngine implements AutoCloseable {
     /** Creates a client with its own scope of consumer ids. */
     public QueueClient client(ClientContext context) {
         return new LocalQueues(this, shared, topicSending, context, true);
+    }
+
+    /** Returns the sends that wait for a commit. */
+    public DeferredSends deferred() {
+        return deferred;
     }
 
     /** Creates a client whose sends never create a queue. */

@@ -3,10 +3,13 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.live.BindingInterest;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -57,7 +60,26 @@ final class TopicSender {
             MessageContent content,
             Ulid id,
             Function<LiveQueue, CompletableFuture<SendReceipt>> sender) {
-        return attempt(new Routed(topic, strategy, content, id, sender), 0);
+        return attempt(new Routed(topic, strategy, content, id, sender, false), 0);
+    }
+
+    /** Returns the names of the queues that a send would reach, and sends nothing. */
+    List<String> choose(
+            TopicName topic,
+            SendStrategy strategy,
+            MessageContent content,
+            Ulid id,
+            Permissions sender) {
+        CompletableFuture<SendReceipt> unsent =
+                CompletableFuture.completedFuture(
+                        new SendReceipt(id, "", false, Durability.MEMORY));
+        Function<LiveQueue, CompletableFuture<SendReceipt>> check =
+                queue -> {
+                    sender.authorizeUnlessDenied(Action.SEND, queue.name());
+                    return unsent;
+                };
+        return StoreWait.await(attempt(new Routed(topic, strategy, content, id, check, true), 0))
+                .queues();
     }
 
     private CompletableFuture<RoutedReceipt> attempt(Routed routed, int tries) {
@@ -147,7 +169,11 @@ final class TopicSender {
             case DROP -> CompletableFuture.completedFuture(routed.receipt(List.of(), List.of()));
             case FALLBACK_DIRECT -> direct(routed);
             case RETRY_WITH_BACKOFF -> retry(routed, tries);
-            case DEAD_LETTER -> deadLetter(routed);
+            case DEAD_LETTER ->
+                    routed.dryRun
+                            ? CompletableFuture.completedFuture(
+                                    routed.receipt(List.of(DeferredSends.NO_QUEUE), List.of()))
+                            : deadLetter(routed);
         };
     }
 
@@ -198,15 +224,23 @@ final class TopicSender {
                 });
     }
 
-    private CompletableFuture<RoutedReceipt> deadLetter(Routed routed) {
+    /** Returns the queue of unroutable messages, and creates it if it is missing. */
+    LiveQueue unroutableQueue() {
         String name = QueueEngineSettings.UNROUTABLE;
         if (engine.find(name) == null) {
             engine.create(QueueSpec.named(name), null);
         }
-        LiveQueue queue = engine.get(name);
-        String reason = "no queue is bound to a pattern that matches '" + routed.topic + "'";
-        return queue.writer()
-                .deadLetter(routed.id, routed.content, reason)
+        return engine.get(name);
+    }
+
+    static String unbound(String topic) {
+        return "no queue is bound to a pattern that matches '" + topic + "'";
+    }
+
+    private CompletableFuture<RoutedReceipt> deadLetter(Routed routed) {
+        return unroutableQueue()
+                .writer()
+                .deadLetter(routed.id, routed.content, unbound(routed.topic.value()))
                 .thenApply(buried -> routed.receipt(List.of(), List.of()));
     }
 
@@ -226,7 +260,8 @@ final class TopicSender {
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
-            Function<LiveQueue, CompletableFuture<SendReceipt>> sender) {
+            Function<LiveQueue, CompletableFuture<SendReceipt>> sender,
+            boolean dryRun) {
 
         RoutedReceipt receipt(List<String> queues, List<String> patterns) {
             String correlation = QueueEvents.correlation(content, id).toString();

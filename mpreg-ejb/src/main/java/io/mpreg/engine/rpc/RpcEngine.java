@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -158,6 +159,11 @@ public final class RpcEngine implements AutoCloseable {
     /** Publishes the end of every command from now on, even if its request has progress off. */
     public void publishCommandEnds() {
         waits.publishCommandEnds();
+    }
+
+    /** Fails as the submission of a durable request would fail now, and stores nothing. */
+    public void checkSubmission(ClientContext context, RpcRequest request) {
+        durable.check(request, context);
     }
 
     /** Sets the cache for results of cacheable functions. Without one, no result is cached. */

@@ -11,6 +11,7 @@ import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.ProtocolOperation;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
+import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.spi.OperationActions;
@@ -36,6 +37,8 @@ final class OperationTable {
                     "queue.nack",
                     "queue.extend",
                     "queue.cancel",
+                    "transaction.commit",
+                    "transaction.rollback",
                     "rpc.cancel",
                     "rpc.progress",
                     "rpc.return",
@@ -58,6 +61,7 @@ final class OperationTable {
         TopicOperations.operations(all.on(SessionHandlers::topics));
         QueueOperations.operations(all.on(SessionHandlers::session));
         ConsumerOperations.operations(all.on(SessionHandlers::consumers));
+        TransactionOperations.operations(all.on(SessionHandlers::transactions));
         CallOperations.operations(all.on(handlers -> handlers.session().client().rpc()));
         ProviderOperations.operations(all.on(SessionHandlers::providers));
         CacheOperations.operations(all.on(SessionHandlers::cache));

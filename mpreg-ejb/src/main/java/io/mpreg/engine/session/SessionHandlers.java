@@ -3,6 +3,7 @@ package io.mpreg.engine.session;
 import io.mpreg.engine.session.cache.CacheOperations;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.queue.ConsumerOperations;
+import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.topic.TopicOperations;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class SessionHandlers {
     private volatile @Nullable ConsumerOperations consumers;
     private volatile @Nullable ProviderOperations providers;
     private volatile @Nullable CacheOperations cache;
+    private @Nullable TransactionOperations transactions;
 
     SessionHandlers(SessionCore session) {
         this.session = session;
@@ -84,8 +86,16 @@ final class SessionHandlers {
         }
     }
 
+    synchronized TransactionOperations transactions() {
+        if (transactions == null) {
+            transactions = new TransactionOperations(session);
+        }
+        return transactions;
+    }
+
     /** Ends everything that was registered through the session. */
     synchronized void close() {
+        session.client().disconnected();
         if (topics != null) {
             topics.close();
         }

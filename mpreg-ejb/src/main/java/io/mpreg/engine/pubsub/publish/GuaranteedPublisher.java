@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.publish;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
@@ -161,7 +162,17 @@ public final class GuaranteedPublisher {
         return names;
     }
 
-    private static QueueMessage copy(Publication publication, Ulid id) {
+    /**
+     * Checks a publication of any guarantee, and returns the names of this node's queues that would
+     * get a copy.
+     */
+    public Set<String> check(ClientContext context, Publication publication) {
+        UnifiedMessage message = publisher.message(context, publication);
+        return publication.guarantee() == Guarantee.FIRE_AND_FORGET ? Set.of() : bound(message);
+    }
+
+    /** Returns the message that a bound queue gets. */
+    public static QueueMessage copy(Publication publication, Ulid id) {
         return new QueueMessage(
                 publication.payload(),
                 Optional.of(publication.topic()),

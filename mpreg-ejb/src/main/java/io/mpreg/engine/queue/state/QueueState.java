@@ -440,7 +440,7 @@ public final class QueueState {
         if (!delivery.hasCopy() || delivery.settled) {
             return false;
         }
-        delivery.aliveUntil = Deadlines.after(step.now(), time);
+        delivery.aliveUntil = Math.max(delivery.aliveUntil, Deadlines.after(step.now(), time));
         return true;
     }
 

@@ -71,6 +71,9 @@ public interface DurableCalls extends AutoCloseable {
     /** Returns the result of a request; empty if the request is unknown or has not ended. */
     Optional<RpcResult> result(String requestId, ClientContext caller);
 
+    /** Fails as {@link #submit} would fail now, and stores nothing. */
+    default void check(RpcRequest request, ClientContext caller) {}
+
     /** Cancels a request; returns false if no open request has that id. */
     boolean cancel(String requestId, Permissions by);
 

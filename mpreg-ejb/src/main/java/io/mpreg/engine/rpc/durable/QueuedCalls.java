@@ -221,6 +221,32 @@ public final class QueuedCalls implements DurableCalls {
         CallRights.authorizeResult(caller.permissions(), call.requestId(), owner, List.of());
     }
 
+    @Override
+    public void check(RpcRequest request, ClientContext caller) {
+        requests.withinDeadline(request);
+        requests.check(request, caller);
+        StoredCall call =
+                StoredCall.of(
+                        request,
+                        RequestIdentity.of(request, caller.caller().principal(), host.ulids()),
+                        caller,
+                        0,
+                        Optional.empty());
+        PendingCall known = pendingCalls.get(call.requestId());
+        Optional<String> digest =
+                known == null
+                        ? results.digest(call.requestId())
+                        : Optional.of(known.call().digest());
+        if (digest.isPresent()) {
+            requireSameDigest(call, digest.get());
+        } else if (pendingCalls.size() >= settings.maxCalls()) {
+            throw MpregLimitException.of(
+                    settings.maxCalls()
+                            + " durable requests are waiting, which is the limit; try again later",
+                    settings.maxCalls());
+        }
+    }
+
     private static void requireSameDigest(StoredCall call, String digest) {
         if (!call.digest().equals(digest)) {
             throw MpregException.of(

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -205,6 +206,17 @@ public final class SessionCore {
             host.counts().requestsOverflowed();
             close(CloseCode.POLICY, "too many requests wait behind a blocking request");
         }
+    }
+
+    /**
+     * Creates a lane, which runs admitted requests that may block, in order and beside the
+     * session's other requests. They run even after the session has ended.
+     */
+    public BiConsumer<PendingReply, Runnable> newLane() {
+        SerialExecutor<RequestTask> lane =
+                RequestTask.inOrder(host.platform().workers(), host.settings().openRequests());
+        // The limit of open requests keeps the lane from filling.
+        return (answer, action) -> lane.offer(new RequestTask(action, answer::fail));
     }
 
     /** Records a frame or a pong for the heartbeat. */

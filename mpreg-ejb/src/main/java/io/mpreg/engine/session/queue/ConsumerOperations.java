@@ -218,7 +218,7 @@ public final class ConsumerOperations {
         Duration time =
                 fields.millis("ms").orElseThrow(() -> fields.invalid("ms", "it is missing"));
         answer.okWhenDone(
-                find(id).extend(time),
+                fields.flag("atLeast", false) ? find(id).keepAlive(time) : find(id).extend(time),
                 extended -> {
                     if (!extended) {
                         throw MpregRequestException.notFound("delivery", id);

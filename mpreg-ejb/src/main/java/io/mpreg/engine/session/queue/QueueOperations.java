@@ -1,6 +1,8 @@
 package io.mpreg.engine.session.queue;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
@@ -44,6 +46,7 @@ public final class QueueOperations {
 
     public static void operations(OperationRegistry<SessionCore> registry) {
         registry.blocking("queue.create", QueueOperations::create)
+                .blocking("queue.configure", QueueOperations::configure)
                 .blocking("queue.delete", (s, f, a) -> a.ok("deleted", of(s).delete(queue(f))))
                 .blocking("queue.purge", (s, f, a) -> a.ok("purged", of(s).purge(queue(f))))
                 .blocking("queue.pause", QueueOperations::pause)
@@ -70,24 +73,63 @@ public final class QueueOperations {
         return fields.text("queue");
     }
 
+    private static QueueSpec spec(RequestFields fields) {
+        return new QueueSpec(
+                queue(fields),
+                fields.choice("type", QueueType.class, QueueType.FIFO),
+                whole(fields, "maxDepth", 1),
+                whole(fields, "maxRetries", 0),
+                fields.millis("ackTimeoutMs"),
+                fields.millis("ttlMs"),
+                fields.millis("backoffMs"),
+                fields.choice("dedupe", Dedupe.class),
+                fields.millis("dedupeWindowMs"),
+                fields.has("deadLetter")
+                        ? Optional.of(fields.flag("deadLetter", true))
+                        : Optional.empty(),
+                fields.choice("durability", Durability.class),
+                fields.flag("singleActive", false),
+                fields.millis("delayMs"));
+    }
+
+    private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
+        QueueSpec spec = spec(fields);
+        if (fields.has("type") || fields.has("singleActive")) {
+            of(session)
+                    .info(spec.name())
+                    .ifPresent(
+                            info -> {
+                                // A specification cannot tell FIFO and false from an absent value.
+                                requireUnchanged(
+                                        fields, "type", info.settings().type(), spec.type());
+                                requireUnchanged(
+                                        fields,
+                                        "singleActive",
+                                        info.settings().singleActive(),
+                                        spec.singleActive());
+                            });
+        }
+        answer.ok("config", settings(of(session).configure(spec)));
+    }
+
+    private static void requireUnchanged(
+            RequestFields fields, String name, Object has, Object asked) {
+        if (fields.has(name) && !has.equals(asked)) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + queue(fields)
+                            + "' has "
+                            + name
+                            + " "
+                            + has
+                            + ", which cannot change; leave it out, or delete the queue and create it again",
+                    Map.of("queue", queue(fields), "field", name));
+        }
+    }
+
     private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
-        QueueSpec spec =
-                new QueueSpec(
-                        queue(fields),
-                        fields.choice("type", QueueType.class, QueueType.FIFO),
-                        whole(fields, "maxDepth", 1),
-                        whole(fields, "maxRetries", 0),
-                        fields.millis("ackTimeoutMs"),
-                        fields.millis("ttlMs"),
-                        fields.millis("backoffMs"),
-                        fields.choice("dedupe", Dedupe.class),
-                        fields.millis("dedupeWindowMs"),
-                        fields.has("deadLetter")
-                                ? Optional.of(fields.flag("deadLetter", true))
-                                : Optional.empty(),
-                        fields.choice("durability", Durability.class),
-                        fields.flag("singleActive", false),
-                        fields.millis("delayMs"));
+        QueueSpec spec = spec(fields);
         if (of(session).create(spec)) {
             answer.ok("created", true);
             return;

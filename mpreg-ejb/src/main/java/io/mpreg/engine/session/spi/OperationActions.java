@@ -44,6 +44,11 @@ public final class OperationActions {
         put(table, Action.MONITOR, "transport.breakers session.list security.rules");
         put(table, Action.TRANSPORT, "transport.breaker session.end");
         put(table, Action.TRANSPORT, "route.policy.put route.policy.remove");
+        put(table, Action.ADMINISTER, "queue.configure");
+        // Each deferred operation needs its own action, and another owner's transaction TRANSPORT.
+        put(table, Action.SEND, "transaction.check transaction.prepare transaction.deliver");
+        put(table, Action.SEND, "transaction.commit transaction.rollback");
+        put(table, Action.BROWSE, "transaction.list transaction.get");
         return Map.copyOf(table);
     }
 

@@ -42,4 +42,7 @@ public interface SessionClient extends MpregClient {
 
     /** Returns the router's counters as JSON values by name. */
     Map<String, ?> routeStatistics();
+
+    /** Reports the end of the session, which leaves its open transactions undecided. */
+    default void disconnected() {}
 }

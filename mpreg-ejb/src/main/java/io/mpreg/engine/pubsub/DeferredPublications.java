@@ -1,0 +1,53 @@
+package io.mpreg.engine.pubsub;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
+import io.mpreg.engine.pubsub.publish.Publisher;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Publications as transactions use them. A transaction stores the copies for this node's queues
+ * itself, atomically with its other messages.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class DeferredPublications {
+    private final Publisher publisher;
+    private final GuaranteedPublisher guaranteed;
+
+    DeferredPublications(Publisher publisher, GuaranteedPublisher guaranteed) {
+        this.publisher = publisher;
+        this.guaranteed = guaranteed;
+    }
+
+    /** Checks a publication, and returns the names of this node's queues that get a copy. */
+    public Set<String> check(ClientContext context, Publication publication) {
+        return guaranteed.check(context, publication);
+    }
+
+    /** Returns the message that a bound queue gets for a publication that has its id. */
+    public static QueueMessage copy(Publication publication) {
+        return GuaranteedPublisher.copy(publication, publication.messageId().orElseThrow());
+    }
+
+    /**
+     * Publishes to all receivers except this node's queues, and waits for those that store the
+     * message.
+     */
+    public void publish(ClientContext context, Publication publication) {
+        if (publication.guarantee() == Guarantee.FIRE_AND_FORGET) {
+            publisher.publish(context, publication);
+            return;
+        }
+        try {
+            guaranteed.publish(context, Optional.empty(), publication, true).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException known ? known : e;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.time.Deadlines;
+
+/** Validates the options of a send and turns them into the stored terms. */
+final class SendTerms {
+    private static final int MAX_TEXT_LENGTH = 1_000;
+
+    private SendTerms() {}
+
+    static DeliveryTerms of(QueueMessage message, QueueContext shared) {
+        if (message.requiredAcks() < 1) {
+            throw MpregRequestException.field(
+                    "requiredAcks", "it must be at least 1, was " + message.requiredAcks());
+        }
+        if (message.requiredAcks() > 1 && message.guarantee() != Guarantee.QUORUM) {
+            throw MpregRequestException.field(
+                    "requiredAcks", "it needs the guarantee QUORUM, was " + message.guarantee());
+        }
+        message.dedupeId().ifPresent(id -> text("dedupeId", id));
+        message.orderingKey().ifPresent(key -> text("orderingKey", key));
+        QueueArguments.notNegative("delayMs", message.delay());
+        boolean waits = !message.delay().isZero() || message.deliverAt().isPresent();
+        if (message.guarantee() == Guarantee.FIRE_AND_FORGET && waits) {
+            throw MpregRequestException.field(
+                    "delayMs", "a FIRE_AND_FORGET message cannot be delayed");
+        }
+        boolean timed = waits || message.timeToLive().isPresent();
+        long now = timed ? shared.millis() : 0;
+        long due = message.delay().isZero() ? 0 : Deadlines.after(now, message.delay());
+        // A time in the past means now, even if the queue has a delay.
+        long notBefore =
+                message.deliverAt().map(time -> Math.max(now, Deadlines.millis(time))).orElse(0L);
+        return new DeliveryTerms(
+                        message.guarantee(),
+                        message.priority(),
+                        Math.max(due, notBefore),
+                        message.timeToLive()
+                                .flatMap(QueueArguments::lifetime)
+                                .map(life -> Deadlines.after(now, life))
+                                .orElse(DeliveryTerms.NEVER),
+                        message.orderingKey(),
+                        message.dedupeId(),
+                        message.requiredAcks())
+                .canonical();
+    }
+
+    /*
+     * Adds the send time, the consumer groups and the queue's defaults to a message.
+     */
+    static StoredMessage stamped(
+            LiveQueue queue,
+            Ulid id,
+            MessageContent content,
+            DeliveryTerms terms,
+            boolean ownLife) {
+        long now = queue.shared().millis();
+        DeliveryTerms timed = terms.in(queue.settings(), now, ownLife);
+        StoredHead head = new StoredHead(queue.number(), id, now, timed, queue.receivers());
+        return new StoredMessage(head, content);
+    }
+
+    static void text(String field, String text) {
+        if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
+            throw MpregRequestException.field(
+                    field,
+                    "it must have 1 to " + MAX_TEXT_LENGTH + " characters, has " + text.length());
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.UndecidedTransaction;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.wire.transaction.DeferredForm;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The transaction API for one client of this node. Only the owner of a transaction and operators
+ * see it and decide it.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class LocalTransactions implements TransactionClient {
+    private final TransactionTable table;
+    private final OperationRunner runner;
+    private final OutboxDeliveries deliveries;
+    private final Permissions permissions;
+    private final Caller caller;
+    private volatile boolean used;
+    private volatile boolean lost;
+
+    LocalTransactions(
+            TransactionTable table,
+            OperationRunner runner,
+            OutboxDeliveries deliveries,
+            ClientContext context) {
+        this.table = table;
+        this.runner = runner;
+        this.deliveries = deliveries;
+        this.permissions = context.permissions();
+        this.caller = context.caller();
+    }
+
+    @Override
+    public void check(DeferredOperation operation) {
+        table.checkOpen();
+        runner.check(caller, operation);
+    }
+
+    @Override
+    public void prepare(Ulid transaction, List<? extends DeferredOperation> operations) {
+        table.checkOpen();
+        used = true;
+        table.prepare(transaction, caller, this, operations);
+        if (lost) {
+            table.lost(this);
+        }
+    }
+
+    @Override
+    public boolean commit(Ulid transaction) {
+        Optional<PreparedTransaction> found = accessible(transaction, "transaction.commit");
+        found.ifPresent(table::commit);
+        return found.isPresent()
+                || table.hasEnded(transaction, PreparedTransaction.State.COMMITTED);
+    }
+
+    @Override
+    public boolean rollback(Ulid transaction) {
+        Optional<PreparedTransaction> found = accessible(transaction, "transaction.rollback");
+        found.ifPresent(table::rollback);
+        return found.isPresent()
+                || table.hasEnded(transaction, PreparedTransaction.State.ROLLED_BACK);
+    }
+
+    @Override
+    public Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations) {
+        table.checkOpen();
+        return deliveries.deliver(caller, operations);
+    }
+
+    @Override
+    public List<UndecidedTransaction> undecided(int limit) {
+        table.checkOpen();
+        if (limit < 1) {
+            throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
+        }
+        return table.all()
+                .filter(
+                        one ->
+                                owns(one)
+                                        || permissions.allows(Action.TRANSPORT, "transaction.list"))
+                .flatMap(one -> one.undecided().stream())
+                .sorted(
+                        Comparator.comparing(UndecidedTransaction::preparedAt)
+                                .thenComparing(UndecidedTransaction::id))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public List<DeferredOperation> operations(Ulid transaction) {
+        PreparedTransaction found =
+                accessible(transaction, "transaction.get")
+                        .orElseThrow(
+                                () ->
+                                        MpregRequestException.notFound(
+                                                "transaction", transaction.toString()));
+        List<DeferredOperation> operations = found.operations();
+        if (!owns(found)) {
+            operations.forEach(this::authorizeReading);
+        }
+        return operations;
+    }
+
+    /** Lists this client's open transactions as undecided, because its connection has ended. */
+    public void disconnected() {
+        lost = true;
+        if (used) {
+            table.lost(this);
+        }
+    }
+
+    private Optional<PreparedTransaction> accessible(Ulid transaction, String op) {
+        table.checkOpen();
+        Optional<PreparedTransaction> found = table.find(transaction);
+        if (found.isPresent() && !owns(found.get())) {
+            permissions.authorize(Action.TRANSPORT, op);
+        }
+        return found;
+    }
+
+    private boolean owns(PreparedTransaction transaction) {
+        return transaction.sender.owner().equals(caller.owner());
+    }
+
+    /** Checks that the caller could also read the operation's content where it is going. */
+    private void authorizeReading(DeferredOperation operation) {
+        switch (operation.kind()) {
+            case SEND -> permissions.authorizeRead(Action.BROWSE, operation.target());
+            case PUBLISH, SEND_VIA -> permissions.authorize(Action.SUBSCRIBE, operation.target());
+            case INVALIDATE -> permissions.authorize(Action.CACHE_READ, operation.target());
+            case CALL ->
+                    DeferredForm.request((DeferredOperation.Call) operation)
+                            .commands()
+                            .forEach(
+                                    command ->
+                                            permissions.authorize(Action.CALL, command.function()));
+        }
+    }
+}

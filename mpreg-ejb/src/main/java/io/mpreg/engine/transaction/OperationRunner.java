@@ -1,0 +1,205 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.PrincipalHeader;
+import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.wire.transaction.DeferredForm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Admits operations and carries them out in two phases. {@link #store} invalidates and fills the
+ * queues atomically; {@link #dispatch} then publishes and submits, one operation at a time.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every method may block.
+ */
+final class OperationRunner {
+    private static final Set<ErrorCode> TRANSIENT =
+            Set.of(
+                    ErrorCode.LIMIT_REACHED,
+                    ErrorCode.UNAVAILABLE,
+                    ErrorCode.TIMED_OUT,
+                    ErrorCode.CANCELLED,
+                    ErrorCode.STORAGE,
+                    ErrorCode.STORAGE_FULL);
+    private final DeferredSends queues;
+    private final OperationTargets targets;
+    private final Function<Caller, ClientContext> contexts;
+
+    OperationRunner(
+            DeferredSends queues,
+            OperationTargets targets,
+            Function<Caller, ClientContext> contexts) {
+        this.queues = queues;
+        this.targets = targets;
+        this.contexts = contexts;
+    }
+
+    /** Returns whether a later attempt may succeed. */
+    static boolean isTransient(MpregException failure) {
+        return TRANSIENT.contains(failure.code());
+    }
+
+    /** Returns whether an operation has a second phase. */
+    static boolean isDispatched(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Publish
+                || operation instanceof DeferredOperation.Call;
+    }
+
+    /** Checks an operation without keeping capacity or advancing a rotation of queues. */
+    void check(Caller sender, DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.SendVia routed
+                && routed.strategy() != SendStrategy.FANOUT_ALL) {
+            queues.route(contexts.apply(sender), routed.message(), SendStrategy.FANOUT_ALL);
+        } else {
+            admit(sender, operation).release();
+        }
+    }
+
+    /** Checks an operation, chooses its queues and takes their capacity. */
+    AdmittedOperation admit(Caller sender, DeferredOperation given) {
+        ClientContext context = contexts.apply(sender);
+        DeferredOperation operation = stamped(sender, given);
+        List<DeferredSends.Reservation> sends = new ArrayList<>(1);
+        AdmittedOperation admitted = new AdmittedOperation(operation, sends);
+        try {
+            switch (operation.kind()) {
+                case SEND ->
+                        sends.add(
+                                queues.reserve(
+                                        context,
+                                        operation.target(),
+                                        ((DeferredOperation.Send) operation).message()));
+                case SEND_VIA -> {
+                    var routed = (DeferredOperation.SendVia) operation;
+                    for (String queue :
+                            queues.route(context, routed.message(), routed.strategy())) {
+                        sends.add(queues.reserveCopy(queue, routed.message()));
+                    }
+                }
+                case PUBLISH ->
+                        targets.check(
+                                        context,
+                                        ((DeferredOperation.Publish) operation).publication())
+                                .forEach(
+                                        queue ->
+                                                sends.add(
+                                                        queues.reserveCopy(
+                                                                queue, message(operation))));
+                case INVALIDATE -> targets.check(context, (DeferredOperation.Invalidate) operation);
+                case CALL ->
+                        targets.check(
+                                context, DeferredForm.request((DeferredOperation.Call) operation));
+            }
+        } catch (RuntimeException e) {
+            admitted.release();
+            throw e;
+        }
+        return admitted;
+    }
+
+    /**
+     * Takes the capacity of an operation that was admitted before a restart, even beyond the
+     * limits.
+     */
+    AdmittedOperation restore(DeferredOperation operation, List<String> names) {
+        return new AdmittedOperation(
+                operation,
+                names.stream().map(queue -> queues.restore(queue, message(operation))).toList());
+    }
+
+    /** Admits an operation whose first phase is done. The second phase checks it. */
+    AdmittedOperation resume(Caller sender, DeferredOperation operation) {
+        return new AdmittedOperation(stamped(sender, operation), List.of());
+    }
+
+    private QueueMessage message(DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Publish publish) {
+            return targets.copy(publish.publication());
+        }
+        return operation instanceof DeferredOperation.Send send
+                ? send.message()
+                : ((DeferredOperation.SendVia) operation).message();
+    }
+
+    /**
+     * Runs the first phase, and returns the reference of the note that is stored with the messages.
+     *
+     * @param refused receives the invalidations that can never succeed
+     */
+    long store(
+            Caller sender,
+            List<AdmittedOperation> operations,
+            byte[] note,
+            BiConsumer<DeferredOperation, MpregException> refused) {
+        List<DeferredSends.Reservation> sends = new ArrayList<>();
+        for (AdmittedOperation one : operations) {
+            sends.addAll(one.sends());
+            if (one.operation() instanceof DeferredOperation.Invalidate invalidation) {
+                try {
+                    targets.invalidate(contexts.apply(sender), invalidation);
+                } catch (MpregException e) {
+                    if (isTransient(e)) {
+                        throw e;
+                    }
+                    refused.accept(invalidation, e);
+                }
+            }
+        }
+        return queues.send(sends, note);
+    }
+
+    /** Runs the second phase of an operation, if it has one. */
+    void dispatch(Caller sender, DeferredOperation operation) {
+        // The operation belongs to its sender's timeline, whichever thread carries it out.
+        Object before = Correlation.enter(null);
+        try {
+            if (operation instanceof DeferredOperation.Publish publish) {
+                targets.publish(contexts.apply(sender), publish.publication());
+            } else if (operation instanceof DeferredOperation.Call call) {
+                targets.submit(contexts.apply(sender), DeferredForm.request(call));
+            }
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    /** Sets the headers that name the sender. */
+    private static DeferredOperation stamped(Caller sender, DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Publish publish) {
+            Publication publication = publish.publication();
+            return new DeferredOperation.Publish(
+                    publish.id(), publication.headers(stamped(sender, publication.headers())));
+        }
+        if (operation instanceof DeferredOperation.Send send) {
+            return new DeferredOperation.Send(
+                    send.id(),
+                    send.queue(),
+                    send.message().headers(stamped(sender, send.message().headers())));
+        }
+        if (operation instanceof DeferredOperation.SendVia routed) {
+            return new DeferredOperation.SendVia(
+                    routed.id(),
+                    routed.topic(),
+                    routed.message().headers(stamped(sender, routed.message().headers())),
+                    routed.strategy());
+        }
+        return operation;
+    }
+
+    private static Headers stamped(Caller sender, Headers headers) {
+        return PrincipalHeader.of(sender, headers);
+    }
+}

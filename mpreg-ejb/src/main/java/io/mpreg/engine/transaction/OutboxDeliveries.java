@@ -1,0 +1,244 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.DeferredSends;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Delivers operations that have committed elsewhere, once each. The ids of the first phase are
+ * stored atomically with its messages; the second phase has ids of its own, stored after it.
+ *
+ * <p><b>Threads.</b> Thread-safe. A delivery waits for a concurrent one that has one of its
+ * operations.
+ */
+final class OutboxDeliveries {
+    /** The operations of one write; their ids fit into a record of the smallest journal. */
+    private static final int BATCH = 200;
+
+    final LongAdder delivered = new LongAdder();
+    final LongAdder duplicates = new LongAdder();
+    private final OperationRunner runner;
+    private final DeferredSends store;
+    private final DeliveredIds ids;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition ended = lock.newCondition();
+    private final Set<Ulid> inFlight = new HashSet<>();
+
+    OutboxDeliveries(OperationRunner runner, DeferredSends store, DeliveredIds ids) {
+        this.runner = runner;
+        this.store = store;
+        this.ids = ids;
+    }
+
+    /** Delivers operations and returns the refusals by id. */
+    Map<Ulid, MpregException> deliver(Caller sender, List<? extends DeferredOperation> operations) {
+        Refusals refusals = new Refusals();
+        for (int from = 0; from < operations.size(); from += BATCH) {
+            Map<Ulid, DeferredOperation> batch = new LinkedHashMap<>();
+            operations
+                    .subList(from, Math.min(operations.size(), from + BATCH))
+                    .forEach(one -> batch.putIfAbsent(one.id(), one));
+            claim(batch.keySet());
+            try {
+                List<AdmittedOperation> admitted = admit(sender, batch.values(), refusals);
+                store(sender, admitted, refusals);
+                dispatch(sender, admitted, refusals);
+                delivered.add(
+                        admitted.stream()
+                                .filter(one -> !refusals.byId.containsKey(one.operation().id()))
+                                .count());
+            } finally {
+                unclaim(batch.keySet());
+            }
+        }
+        return refusals.byId;
+    }
+
+    void remember(long ref, String source, List<Ulid> done) {
+        store.removeNotes(ids.add(ref, source, done), Durability.MEMORY);
+    }
+
+    private List<AdmittedOperation> admit(
+            Caller sender, Collection<DeferredOperation> operations, Refusals refusals) {
+        List<AdmittedOperation> admitted = new ArrayList<>();
+        for (DeferredOperation one : operations) {
+            boolean stored = ids.contains(one.id());
+            if (OperationRunner.isDispatched(one) ? ids.contains(dispatchId(one)) : stored) {
+                duplicates.increment();
+            } else {
+                refusals.attempt(
+                        one,
+                        () ->
+                                admitted.add(
+                                        stored
+                                                ? runner.resume(sender, one)
+                                                : runner.admit(sender, one)));
+            }
+        }
+        return admitted;
+    }
+
+    private void store(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
+        List<Ulid> done =
+                admitted.stream()
+                        .filter(
+                                one ->
+                                        !one.sends().isEmpty()
+                                                || !OperationRunner.isDispatched(one.operation()))
+                        .map(one -> one.operation().id())
+                        .toList();
+        if (done.isEmpty()) {
+            return;
+        }
+        long ref;
+        try {
+            ref =
+                    runner.store(
+                            sender,
+                            admitted,
+                            TransactionNotes.delivered(source(sender), done),
+                            refusals::add);
+        } catch (MpregException e) {
+            if (e.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
+                storeSingly(sender, admitted, refusals, e);
+                return;
+            }
+            admitted.forEach(AdmittedOperation::release);
+            throw e;
+        }
+        remember(ref, source(sender), done);
+    }
+
+    /* A message that is too large for the journal must not hold up the others. */
+    private void storeSingly(
+            Caller sender,
+            List<AdmittedOperation> admitted,
+            Refusals refusals,
+            MpregException tooLarge) {
+        if (admitted.size() == 1) {
+            admitted.get(0).release();
+            refusals.add(admitted.get(0).operation(), tooLarge);
+            return;
+        }
+        for (AdmittedOperation one : admitted) {
+            try {
+                store(sender, List.of(one), refusals);
+            } catch (MpregException e) {
+                refusals.add(one.operation(), e);
+            }
+        }
+    }
+
+    private void dispatch(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
+        // These operations precede the ones that the admission has refused, so they do not wait for
+        // them.
+        Refusals late = new Refusals();
+        List<Ulid> done = new ArrayList<>();
+        for (AdmittedOperation one : admitted) {
+            DeferredOperation operation = one.operation();
+            if (OperationRunner.isDispatched(operation)
+                    && !refusals.byId.containsKey(operation.id())) {
+                late.attempt(
+                        operation,
+                        () -> {
+                            runner.dispatch(sender, operation);
+                            done.add(dispatchId(operation));
+                        });
+            }
+        }
+        refusals.byId.putAll(late.byId);
+        refusals.byTarget.putAll(late.byTarget);
+        if (!done.isEmpty()) {
+            long ref = DeferredSends.NO_NOTE;
+            try {
+                ref =
+                        store.putNotes(
+                                        List.of(TransactionNotes.delivered(source(sender), done)),
+                                        Durability.OS)[0];
+            } finally {
+                remember(ref, source(sender), done);
+            }
+        }
+    }
+
+    private static Ulid dispatchId(DeferredOperation operation) {
+        return new Ulid(operation.id().high(), ~operation.id().low());
+    }
+
+    private static String source(Caller sender) {
+        return sender.origin() == Caller.Origin.REMOTE
+                ? "user " + sender.principal()
+                : "application " + sender.application();
+    }
+
+    private void claim(Set<Ulid> batch) {
+        lock.lock();
+        try {
+            while (!Collections.disjoint(inFlight, batch)) {
+                ended.awaitUninterruptibly();
+            }
+            inFlight.addAll(batch);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void unclaim(Set<Ulid> batch) {
+        lock.lock();
+        try {
+            batch.forEach(inFlight::remove);
+            ended.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * The refusals of one call. A transient one also refuses later operations for its target, which
+     * keeps their order.
+     */
+    private static final class Refusals {
+        final Map<Ulid, MpregException> byId = new LinkedHashMap<>();
+        final Map<String, MpregException> byTarget = new HashMap<>();
+
+        void attempt(DeferredOperation operation, Runnable action) {
+            MpregException earlier = byTarget.isEmpty() ? null : byTarget.get(target(operation));
+            if (earlier != null) {
+                byId.put(operation.id(), earlier);
+                return;
+            }
+            try {
+                action.run();
+            } catch (MpregException e) {
+                add(operation, e);
+            }
+        }
+
+        void add(DeferredOperation operation, MpregException refusal) {
+            byId.put(operation.id(), refusal);
+            if (OperationRunner.isTransient(refusal)) {
+                byTarget.put(target(operation), refusal);
+            }
+        }
+
+        private static String target(DeferredOperation operation) {
+            return operation.kind() + " " + operation.target();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The heap of prepared operations. One owner may use a quarter of the node's memory, so abandoned
+ * transactions cannot fill the node.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class TransactionMemory {
+    private static final int OWNER_PART = 4;
+    private final MemoryBudget budget;
+    private final MemoryAccount account;
+    private final Map<String, Long> byOwner = new HashMap<>();
+    private long refused;
+
+    TransactionMemory(MemoryBudget budget, MemoryAccount account) {
+        this.budget = budget;
+        this.account = account;
+    }
+
+    synchronized void reserve(String owner, long bytes) {
+        long share = budget.limit() / OWNER_PART;
+        if (byOwner.getOrDefault(owner, 0L) + bytes > share) {
+            refused++;
+            throw MpregLimitException.of(
+                    "the prepared messages of this client would take more than "
+                            + share
+                            + " bytes, a quarter of mpreg.node.memory; use smaller transactions or an outbox, or decide the undecided transactions",
+                    share);
+        }
+        if (!account.reserve(bytes)) {
+            refused++;
+            throw budget.refusal("the transaction");
+        }
+        byOwner.merge(owner, bytes, Long::sum);
+    }
+
+    /** Books recovered operations, even beyond the limits. */
+    synchronized void add(String owner, long bytes) {
+        account.add(bytes);
+        byOwner.merge(owner, bytes, Long::sum);
+    }
+
+    synchronized void release(String owner, long bytes) {
+        account.release(bytes);
+        byOwner.computeIfPresent(owner, (name, used) -> used == bytes ? null : used - bytes);
+    }
+
+    synchronized long refused() {
+        return refused;
+    }
+}

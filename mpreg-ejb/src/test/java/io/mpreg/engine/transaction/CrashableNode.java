@@ -1,0 +1,122 @@
+package io.mpreg.engine.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.node.NodeStores;
+import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.VirtualTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+
+/** A whole node on a simulated disk and virtual time, which works only on the test's thread. */
+final class CrashableNode {
+    final VirtualTime time = new VirtualTime();
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    final SimJournal disk = new SimJournal(new Platform(time, time, tasks::add, Thread::new));
+    final DeferredOperations deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+    private final NodeSettings settings;
+    private int life;
+    LocalNode node;
+    MpregClient client;
+    TransactionClient transactions;
+
+    CrashableNode() {
+        this(Map.of());
+    }
+
+    CrashableNode(Map<String, String> keys) {
+        Map<String, String> all = new HashMap<>(keys);
+        all.put("mpreg.node.id", "n");
+        settings =
+                NodeConfiguration.read(key -> Optional.ofNullable(all.get(key)), all.keySet())
+                        .node();
+        start();
+    }
+
+    void start() {
+        tasks.clear();
+        int own = ++life;
+        Platform platform =
+                new Platform(
+                        time,
+                        time,
+                        task -> {
+                            if (life == own) {
+                                tasks.add(task);
+                            }
+                        },
+                        Thread::new);
+        node = LocalNode.start(settings, platform, new NodeStores(disk.store(), DurableStore.NONE));
+        client = node.client("shop", Codecs.plain());
+        transactions = client.transactions();
+    }
+
+    void restart() {
+        disk.losePower(new Random(life));
+        start();
+    }
+
+    void settle() {
+        do {
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+            disk.work();
+        } while (!tasks.isEmpty());
+    }
+
+    void advance(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            time.advance(Duration.ofSeconds(1));
+            settle();
+        }
+    }
+
+    DeferredOperation send(String queue, String text) {
+        return deferred.send(queue, QueueMessage.of(text));
+    }
+
+    Ulid prepare(DeferredOperation... operations) {
+        Ulid id = deferred.nextId();
+        transactions.prepare(id, List.of(operations));
+        return id;
+    }
+
+    List<String> waiting(String queue) {
+        return client.queues().browse(queue, 10_000).stream()
+                .map(one -> Codecs.plain().<String>decode(one.payload(), String.class))
+                .toList();
+    }
+
+    long metric(String name) {
+        return ((Number) client.monitor().metrics().get(name)).longValue();
+    }
+
+    static void assertFails(ErrorCode code, Runnable action) {
+        assertThatThrownBy(action::run)
+                .isInstanceOfSatisfying(
+                        MpregException.class,
+                        e -> assertThat(e.code()).as(e.getMessage()).isEqualTo(code));
+    }
+}

@@ -1,0 +1,211 @@
+package io.mpreg.engine.transaction;
+
+import static io.mpreg.engine.transaction.CrashableNode.assertFails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.UndecidedTransaction;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Crashes at each operation of the disk, a full disk, and compaction. */
+class TransactionCrashTest {
+    private static final int MESSAGES = 12;
+
+    /** Long enough that a batch spans segments and sectors. */
+    private static final String PADDING = "x".repeat(1_800);
+
+    private static List<DeferredOperation> orders(CrashableNode node) {
+        node.client.queues().create(QueueSpec.named("a"));
+        node.client.queues().create(QueueSpec.named("b"));
+        node.settle();
+        return IntStream.range(0, MESSAGES)
+                .mapToObj(i -> node.send(i % 2 == 0 ? "a" : "b", i + PADDING))
+                .toList();
+    }
+
+    private static List<Ulid> stored(CrashableNode node) {
+        return Stream.of("a", "b")
+                .flatMap(queue -> node.client.queues().browse(queue, 100).stream())
+                .map(WaitingMessage::messageId)
+                .toList();
+    }
+
+    private static List<Ulid> expected(List<DeferredOperation> orders) {
+        return orders.stream()
+                .sorted(Comparator.comparing(DeferredOperation::target))
+                .map(DeferredOperation::id)
+                .toList();
+    }
+
+    /**
+     * Runs the steps until the disk crashes, restarts the node, and returns the number of confirmed
+     * steps.
+     */
+    private static int crash(CrashableNode node, int after, int seed, Runnable... steps) {
+        node.disk.crashAfter(after);
+        int confirmed = 0;
+        try {
+            for (Runnable step : steps) {
+                step.run();
+                confirmed++;
+                node.settle();
+            }
+        } catch (MpregException e) {
+            assertThat(node.disk.crashed()).as("%s", e).isTrue();
+        }
+        boolean survived = !node.disk.crashed();
+        if (seed == 0) {
+            node.disk.kill();
+        } else {
+            node.disk.losePower(new Random(31L * after + seed));
+        }
+        node.start();
+        // The cleanup of the first start is interrupted too.
+        node.disk.crashAfter(seed);
+        node.settle();
+        node.restart();
+        return survived ? Integer.MAX_VALUE : confirmed;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aCommitStoresAllMessagesOnceOrNone(int seed) {
+        Set<Integer> seen = new HashSet<>();
+        for (int after = 0; !seen.contains(Integer.MAX_VALUE); after++) {
+            CrashableNode node = new CrashableNode();
+            List<DeferredOperation> orders = orders(node);
+            Ulid id = node.deferred.nextId();
+            int confirmed =
+                    crash(
+                            node,
+                            after,
+                            seed,
+                            () -> node.transactions.prepare(id, orders),
+                            () -> node.transactions.commit(id));
+            seen.add(confirmed);
+            List<UndecidedTransaction> held = node.transactions.undecided(10);
+            if (!held.isEmpty()) {
+                assertThat(confirmed).isLessThan(2);
+                assertThat(node.transactions.operations(id)).isEqualTo(orders);
+                assertThat(stored(node)).isEmpty();
+            }
+            node.transactions.commit(id);
+            node.transactions.commit(id);
+            node.restart();
+            assertThat(stored(node))
+                    .as("after %d", after)
+                    .isEqualTo(confirmed == 0 && held.isEmpty() ? List.of() : expected(orders));
+            node.advance(2);
+            assertThat(node.disk.status().liveRecords()).isEqualTo(2 + stored(node).size());
+        }
+        assertThat(seen).contains(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRollbackNeverShowsAMessage(int seed) {
+        for (int after = 0, confirmed = 0; confirmed != Integer.MAX_VALUE; after++) {
+            CrashableNode node = new CrashableNode();
+            Ulid id = node.deferred.nextId();
+            node.transactions.prepare(id, orders(node));
+            node.settle();
+            confirmed = crash(node, after, seed, () -> node.transactions.rollback(id));
+            assertThat(stored(node)).isEmpty();
+            assertThat(node.transactions.undecided(10))
+                    .hasSizeLessThanOrEqualTo(confirmed == 0 ? 1 : 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void aRepeatedDeliveryAddsOnlyTheMissingMessages(int seed) {
+        for (int after = 0, confirmed = 0; confirmed != Integer.MAX_VALUE; after++) {
+            CrashableNode node = new CrashableNode();
+            List<DeferredOperation> orders = orders(node);
+            confirmed =
+                    crash(
+                            node,
+                            after,
+                            seed,
+                            () -> node.transactions.deliver(orders.subList(0, 5)),
+                            () -> node.transactions.deliver(orders));
+            assertThat(stored(node).size())
+                    .isIn(0, 5, MESSAGES)
+                    .isGreaterThanOrEqualTo(confirmed > 1 ? MESSAGES : 5 * confirmed);
+            assertThat(node.transactions.deliver(orders)).isEmpty();
+            assertThat(stored(node)).isEqualTo(expected(orders));
+        }
+    }
+
+    @Test
+    void aCommitOnAFullDiskIsKeptAndFinishedWhenThereIsRoom() {
+        CrashableNode node = new CrashableNode();
+        List<DeferredOperation> orders = orders(node);
+        Ulid id = node.deferred.nextId();
+        node.transactions.prepare(id, orders);
+        node.settle();
+        node.disk.files(8);
+        assertFails(
+                ErrorCode.STORAGE_FULL,
+                () ->
+                        IntStream.range(0, 1000)
+                                .forEach(
+                                        i -> {
+                                            node.client.queues().send("ballast", PADDING.repeat(5));
+                                            node.settle();
+                                        }));
+        assertFails(ErrorCode.STORAGE_FULL, () -> node.prepare(node.send("a", PADDING.repeat(6))));
+        assertThat(node.transactions.commit(id)).isTrue();
+        assertThat(stored(node)).isEmpty();
+        node.advance(3);
+        node.restart();
+        assertFails(ErrorCode.CONFLICT, () -> node.transactions.rollback(id));
+        assertThat(node.transactions.undecided(10)).isEmpty();
+        node.disk.files(100);
+        node.advance(10);
+        assertThat(stored(node)).isEqualTo(expected(orders));
+        node.restart();
+        assertThat(stored(node)).isEqualTo(expected(orders));
+    }
+
+    @Test
+    void heldOperationsAndDeliveredIdsSurviveCompactionAndALongAbsence() {
+        CrashableNode node = new CrashableNode();
+        Ulid kept = node.prepare(node.send("a", "kept"));
+        Ulid dropped = node.prepare(node.send("a", "dropped"));
+        List<DeferredOperation> row = List.of(node.send("b", "row"));
+        node.transactions.deliver(row);
+        node.client.queues().consume("b", String.class, Delivery::ack);
+        for (int i = 0; i < 200; i++) {
+            node.client.queues().send("b", PADDING);
+            node.settle();
+        }
+        assertThat(node.disk.status().moved()).isPositive();
+        node.transactions.rollback(dropped);
+        node.time.advance(Duration.ofHours(2));
+        node.restart();
+        assertThat(node.transactions.undecided(10))
+                .extracting(UndecidedTransaction::id)
+                .containsExactly(kept);
+        node.transactions.commit(kept);
+        node.transactions.deliver(row);
+        assertThat(node.waiting("a")).containsExactly("kept");
+        assertThat(node.waiting("b")).isEmpty();
+    }
+}
