@@ -76,13 +76,6 @@ final class PermissionKeys {
             RuleReview.warnings(settings, rule)
                     .forEach(warning -> keys.notices().add(RULE + rule.name() + " " + warning));
         }
-        if (!secured && page.members().isEmpty()) {
-            for (String list : List.of("subscribe", "call")) {
-                keys.withoutEffect(
-                        PAGE + list,
-                        "the node is open, and " + PAGE + "members does not name anonymous");
-            }
-        }
         return settings;
     }
 

@@ -28,6 +28,12 @@ final class RuleParser {
     /** Blanks and commas separate words, except within double quotes. */
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*+\"|[^\\s,])++");
 
+    /**
+     * Signs of a wildcard, of wrong quotes or of a second rule, with which a name would match
+     * nobody.
+     */
+    private static final Pattern MISTYPED_NAME = Pattern.compile("[*\"]|^'|;$");
+
     private final ConfigReader keys;
     private final String key;
     private final String text;
@@ -79,11 +85,7 @@ final class RuleParser {
             String spelled = word.replace('_', '-').replace('.', '-');
             List<Action> meant =
                     Arrays.stream(Action.values())
-                            .filter(
-                                    action ->
-                                            word.equals("all")
-                                                    || word.equals("*")
-                                                    || action.word().equals(spelled))
+                            .filter(action -> word.equals("all") || action.word().equals(spelled))
                             .toList();
             if (meant.isEmpty()) {
                 problem(
@@ -126,10 +128,7 @@ final class RuleParser {
     private Optional<Subject> subject(String word) {
         String[] parts = word.split("[:=]", 2);
         String name = parts.length == 2 ? unquoted(parts[1]) : "";
-        if (name.contains("*")
-                || name.contains("\"")
-                || name.endsWith(";")
-                || name.startsWith("'")) {
+        if (MISTYPED_NAME.matcher(name).find()) {
             problem(
                     "the subject '"
                             + word

@@ -1,5 +1,6 @@
 package io.mpreg.engine.gate;
 
+import io.mpreg.engine.topic.NamePatterns;
 import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;

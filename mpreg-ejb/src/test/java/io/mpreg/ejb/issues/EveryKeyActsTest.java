@@ -53,6 +53,8 @@ class EveryKeyActsTest {
                     "DROP",
                     "HIGHEST_QUALITY",
                     "PUT",
+                    "DENY",
+                    "anonymous",
                     "https://shop.example",
                     "prices PUT",
                     "a.b prices tag t");

@@ -32,7 +32,7 @@ class AwaitedEventsOfOthersTest {
     @Test
     void onlyViewersAndTheSenderSeeThePayload() {
         WireClient ann = node.connect("ann");
-        WireClient eve = node.connect("eve", "mpreg-viewer");
+        WireClient eve = node.connect("eve", "mpreg-viewer", "mpreg-client");
         bob.ok("queue.create", "queue", "q");
         String anns = await(ann);
         String eves = await(eve);

@@ -87,11 +87,16 @@ public final class RuleReview {
     }
 
     private static Stream<String> operations(Action action) {
+        Stream<String> further =
+                action == Action.MONITOR
+                        ? Stream.of(Permissions.OTHERS)
+                        : Stream.of("list", "get", "commit", "rollback")
+                                .map("transaction."::concat);
         return Stream.concat(
-                        Stream.of(Map.entry(Permissions.OTHERS, Action.MONITOR)),
-                        OperationActions.all().entrySet().stream())
-                .filter(entry -> entry.getValue() == action)
-                .map(Map.Entry::getKey);
+                further,
+                OperationActions.all().entrySet().stream()
+                        .filter(entry -> entry.getValue() == action)
+                        .map(Map.Entry::getKey));
     }
 
     private static Optional<String> overruled(

@@ -1,7 +1,5 @@
-package io.mpreg.engine.gate;
+package io.mpreg.engine.topic;
 
-import io.mpreg.engine.topic.SegmentMatcher;
-import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  */
-final class NamePatterns {
+public final class NamePatterns {
     private record Entry(int hash, String pattern, @Nullable Entry next) {}
 
     private final List<TopicPattern> patterns;
     private final @Nullable Entry[] buckets;
 
-    NamePatterns(List<TopicPattern> patterns) {
-        this.patterns = patterns;
+    public NamePatterns(List<TopicPattern> patterns) {
+        this.patterns = List.copyOf(patterns);
         this.buckets = new Entry[Integer.highestOneBit(4 * patterns.size() + 1)];
         for (TopicPattern pattern : patterns) {
             int hash = literalPrefix(pattern.value()).hashCode();
@@ -32,7 +30,8 @@ final class NamePatterns {
         return wildcard < 0 ? pattern : pattern.substring(0, Math.max(0, wildcard - 1));
     }
 
-    boolean matches(String name) {
+    /** Returns whether any pattern matches a name. */
+    public boolean matches(String name) {
         if (patterns.isEmpty()) {
             return false;
         }
@@ -58,7 +57,8 @@ final class NamePatterns {
         return false;
     }
 
-    boolean covers(TopicPattern wanted) {
+    /** Returns whether one pattern alone covers the given one. */
+    public boolean covers(TopicPattern wanted) {
         return patterns.stream().anyMatch(pattern -> pattern.covers(wanted));
     }
 }
