@@ -17,6 +17,7 @@ import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.RequestForm;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encodings of a deferred operation. In a frame it is a JSON object. In storage it is a version
@@ -89,9 +91,27 @@ public final class DeferredForm {
         return read(fields, fields.payload("payload"));
     }
 
-    /** Returns the request of a call, with JSON trees as its arguments. */
+    /** Returns the request of a call, with raw JSON as its arguments, as if it came in a frame. */
     public static RpcRequest request(DeferredOperation.Call call) {
-        return RequestForm.request(object(call.request().bytes())).requestId(call.requestId());
+        Fields parsed = object(call.request().bytes());
+        Map<String, @Nullable Object> request = parsed.each(value -> value);
+        request.put(
+                "commands",
+                parsed.objects("commands").stream().map(DeferredForm::withRawArguments).toList());
+        return RequestForm.request(new Fields(request, Fields.Source.CLIENT))
+                .requestId(call.requestId());
+    }
+
+    /* As a map, a reference would count as a literal value. */
+    private static Map<String, @Nullable Object> withRawArguments(Fields command) {
+        Map<String, @Nullable Object> raw = command.each(value -> value);
+        raw.put("args", command.items("args").stream().map(DeferredForm::raw).toList());
+        raw.put("kwargs", command.object("kwargs").each(DeferredForm::raw));
+        return raw;
+    }
+
+    private static RawJson raw(@Nullable Object tree) {
+        return new RawJson(Json.write(tree));
     }
 
     private static Fields object(byte[] json) {

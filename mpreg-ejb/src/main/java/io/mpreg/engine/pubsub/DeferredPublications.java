@@ -3,11 +3,13 @@ package io.mpreg.engine.pubsub;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.Publisher;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -44,8 +46,11 @@ public final class DeferredPublications {
             publisher.publish(context, publication);
             return;
         }
+        CompletableFuture<PublishReceipt> outcome =
+                guaranteed.publish(context, Optional.empty(), publication, true);
+        publisher.awaitOthers(outcome);
         try {
-            guaranteed.publish(context, Optional.empty(), publication, true).join();
+            outcome.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException known ? known : e;
         }

@@ -5,6 +5,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -163,6 +164,7 @@ public final class RpcEngine implements AutoCloseable {
 
     /** Fails as the submission of a durable request would fail now, and stores nothing. */
     public void checkSubmission(ClientContext context, RpcRequest request) {
+        CallRights.authorizeCall(context.permissions(), request, true);
         durable.check(request, context);
     }
 
