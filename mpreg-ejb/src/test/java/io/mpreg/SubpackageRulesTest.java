@@ -35,7 +35,7 @@ class SubpackageRulesTest {
                     "queue",
                     "live state capacity store spi",
                     "rpc",
-                    "trigger durable run await provider graph spi",
+                    "cluster trigger durable run await provider graph spi",
                     "session",
                     "admin cache queue rpc topic core spi",
                     "topic",

@@ -10,20 +10,20 @@ import java.util.Map;
  * Encodes the arguments of calls. Each has a length prefix, so that it can be skipped without
  * parsing.
  */
-final class Arguments {
+public final class Arguments {
 
     private static final int TYPED = 1;
 
     private Arguments() {}
 
-    static void positional(BinaryWriter out, List<Payload> args) {
+    public static void positional(BinaryWriter out, List<Payload> args) {
         out.number(args.size());
         for (int i = 0; i < args.size(); i++) {
             value(out, args.get(i));
         }
     }
 
-    static void named(BinaryWriter out, Map<String, Payload> kwargs) {
+    public static void named(BinaryWriter out, Map<String, Payload> kwargs) {
         out.number(kwargs.size());
         for (Map.Entry<String, Payload> arg : kwargs.entrySet()) {
             out.text(arg.getKey());
@@ -34,7 +34,7 @@ final class Arguments {
     /*
      * The lowest bit of the length says whether a content type is included.
      */
-    private static void value(BinaryWriter out, Payload value) {
+    public static void value(BinaryWriter out, Payload value) {
         byte[] bytes = value.bytes();
         if (value.isJson()) {
             out.number((long) bytes.length << 1);
@@ -44,7 +44,7 @@ final class Arguments {
         out.rest(bytes);
     }
 
-    static List<Payload> positional(BinaryReader in) {
+    public static List<Payload> positional(BinaryReader in) {
         long count = in.number();
         List<Payload> args = new ArrayList<>((int) Math.min(count, 16));
         for (long i = 0; i < count; i++) {
@@ -53,7 +53,7 @@ final class Arguments {
         return args;
     }
 
-    static Map<String, Payload> named(BinaryReader in) {
+    public static Map<String, Payload> named(BinaryReader in) {
         Map<String, Payload> kwargs = new LinkedHashMap<>();
         for (long i = in.number(); i > 0; i--) {
             String name = in.text();
@@ -62,7 +62,7 @@ final class Arguments {
         return kwargs;
     }
 
-    private static Payload value(BinaryReader in) {
+    public static Payload value(BinaryReader in) {
         long head = in.number();
         return (head & TYPED) == 0
                 ? Payload.json(in.bytes(head >>> 1))

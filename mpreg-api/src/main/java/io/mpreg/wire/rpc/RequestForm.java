@@ -119,7 +119,7 @@ public final class RequestForm {
             object.put("kwargs", arguments.all(command.kwargs()));
         }
         if (!command.resources().isEmpty()) {
-            object.put("resources", List.copyOf(command.resources()));
+            object.put("resources", command.resources().stream().sorted().toList());
         }
         if (!command.version().isEmpty()) {
             object.put("version", command.version());

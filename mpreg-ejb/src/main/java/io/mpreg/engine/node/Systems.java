@@ -190,6 +190,7 @@ final class Systems implements AutoCloseable {
                         memory)
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
+        rpc.join(members, monitor::gauge);
         members.start();
     }
 

@@ -9,6 +9,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.cluster.FunctionCatalog;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The functions that one client provides.
@@ -35,6 +37,7 @@ final class ClientFunctions {
     private final Providers providers;
     private final TopicTriggers topics;
     private final ClientContext owner;
+    private final @Nullable FunctionCatalog catalog;
     private final Set<Provided> provided = ConcurrentHashMap.newKeySet();
 
     ClientFunctions(
@@ -42,7 +45,9 @@ final class ClientFunctions {
             OpenRequests requests,
             Providers providers,
             TopicTriggers topics,
-            ClientContext owner) {
+            ClientContext owner,
+            @Nullable FunctionCatalog catalog) {
+        this.catalog = catalog;
         this.topics = topics;
         this.host = host;
         this.requests = requests;
@@ -85,21 +90,18 @@ final class ClientFunctions {
                     Map.of("function", spec.name(), "version", spec.version()));
         }
         Provider provider = providers.createLocal(offer, owner, handler, host);
+        Registered registered = new Registered(provider, entry);
         try {
-            providers.add(provider, permissions);
-        } catch (MpregException e) {
-            provided.remove(entry);
-            throw e;
-        }
-        Runnable calls;
-        try {
-            calls = topics.open(offer, owner);
+            if (catalog == null) {
+                providers.add(provider, permissions);
+            } else {
+                catalog.add(provider, permissions, registered::updateTrigger);
+            }
+            registered.updateTrigger();
         } catch (RuntimeException e) {
-            providers.remove(provider);
-            provided.remove(entry);
+            registered.close();
             throw e;
         }
-        Registration registered = new Registered(provider, entry, calls);
         if (requests.isClosed()) {
             registered.close();
             throw OpenRequests.stopping();
@@ -111,13 +113,23 @@ final class ClientFunctions {
 
         private final Provider provider;
         private final Provided entry;
-        private final Runnable calls;
+        private @Nullable Runnable closeTrigger;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        Registered(Provider provider, Provided entry, Runnable calls) {
-            this.calls = calls;
+        Registered(Provider provider, Provided entry) {
             this.provider = provider;
             this.entry = entry;
+        }
+
+        /** Keeps the function subscribed to its topics for as long as it takes calls. */
+        synchronized void updateTrigger() {
+            boolean serves = !closed.get() && providers.suspension(provider).isEmpty();
+            if (serves && closeTrigger == null) {
+                closeTrigger = topics.open(provider.offer(), owner);
+            } else if (!serves && closeTrigger != null) {
+                closeTrigger.run();
+                closeTrigger = null;
+            }
         }
 
         @Override
@@ -128,8 +140,12 @@ final class ClientFunctions {
         @Override
         public void close() {
             if (closed.compareAndSet(false, true)) {
-                calls.run();
-                providers.remove(provider);
+                updateTrigger();
+                if (catalog == null) {
+                    providers.remove(provider);
+                } else {
+                    catalog.remove(provider);
+                }
                 provided.remove(entry);
                 provider.close();
             }

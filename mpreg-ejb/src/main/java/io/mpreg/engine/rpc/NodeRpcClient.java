@@ -18,10 +18,12 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -34,10 +36,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The RPC operations of one client of the node. */
-final class NodeRpcClient implements RpcClient {
+final class NodeRpcClient implements RpcClient, SessionRpc {
 
     private static final String SINGLE = "call";
 
@@ -47,13 +50,16 @@ final class NodeRpcClient implements RpcClient {
 
     private final Supplier<DurableCalls> durable;
     private final ClientContext context;
+    private final @Nullable ClusterRpc cluster;
 
     NodeRpcClient(
             OpenRequests requests,
             ClientFunctions registry,
             Providers providers,
             Supplier<DurableCalls> durable,
-            ClientContext context) {
+            ClientContext context,
+            @Nullable ClusterRpc cluster) {
+        this.cluster = cluster;
         this.requests = requests;
         this.registry = registry;
         this.providers = providers;
@@ -79,7 +85,7 @@ final class NodeRpcClient implements RpcClient {
     @Override
     public RpcResult execute(RpcRequest request) {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
-            return await(durable.get().execute(authorized(request, true), context), () -> {});
+            return await(executeDurable(request), () -> {});
         }
         OpenRequest execution = requests.accept(authorized(request, false), context);
         return await(
@@ -109,8 +115,7 @@ final class NodeRpcClient implements RpcClient {
 
     private <T> CompletionStage<T> start(RpcRequest request, Function<RpcResult, T> answer) {
         if (request.delivery() == Guarantee.AT_LEAST_ONCE) {
-            return startDurable(
-                    () -> durable.get().execute(authorized(request, true), context), answer);
+            return startDurable(() -> executeDurable(request), answer);
         }
         OpenRequest execution;
         try {
@@ -132,32 +137,55 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public String submit(RpcRequest request) {
-        return await(
-                durable.get().submit(authorized(request, true), context, Optional.empty()),
-                () -> {});
+        return await(submitDurable(request), () -> {});
     }
 
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
-        return startDurable(
-                () -> durable.get().submit(authorized(request, true), context, Optional.empty()),
-                id -> id);
+        return startDurable(() -> submitDurable(request), id -> id);
     }
 
     @Override
     public Optional<RpcResult> result(String requestId) {
-        return durable.get().result(requestId, context);
+        Optional<RpcResult> here = durable.get().result(requestId, context);
+        return here.isPresent() || cluster == null
+                ? here
+                : cluster.requests().result(requestId, context);
     }
 
     @Override
     public boolean cancel(String requestId) {
-        return requests.cancel(requestId, context.permissions())
-                || durable.get().cancel(requestId, context.permissions());
+        CompletableFuture<Boolean> cancelled = cancelAsync(requestId);
+        return cluster == null ? cancelled.join() : cluster.requests().await(cancelled);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancelAsync(String requestId) {
+        boolean here =
+                requests.cancel(requestId, context.permissions())
+                        || durable.get().cancel(requestId, context.permissions());
+        return here || cluster == null
+                ? CompletableFuture.completedFuture(here)
+                : cluster.requests().cancel(requestId, context);
     }
 
     @Override
     public Registration register(FunctionSpec spec, FunctionHandler handler) {
+        Registration registration = registerHere(spec, handler);
+        if (cluster != null) {
+            cluster.requests().await(cluster.announced());
+        }
+        return registration;
+    }
+
+    @Override
+    public Registration registerHere(FunctionSpec spec, FunctionHandler handler) {
         return registry.register(spec, handler);
+    }
+
+    @Override
+    public CompletableFuture<?> announced() {
+        return cluster == null ? CompletableFuture.completedFuture(true) : cluster.announced();
     }
 
     @Override
@@ -177,13 +205,20 @@ final class NodeRpcClient implements RpcClient {
 
     @Override
     public Optional<CommandProgress> progress(String commandId) {
-        return requests.progress(commandId, context.permissions());
+        Optional<CommandProgress> here = requests.progress(commandId, context.permissions());
+        return here.isPresent() || cluster == null
+                ? here
+                : cluster.requests().progress(commandId, context);
     }
 
     @Override
     public List<CommandProgress> active() {
         context.permissions().authorize(Action.MONITOR, "rpc.active");
-        return requests.active(context.permissions());
+        List<CommandProgress> here = requests.active(context.permissions());
+        return cluster == null
+                ? here
+                : Stream.concat(here.stream(), cluster.requests().active(context).stream())
+                        .toList();
     }
 
     @Override
@@ -197,5 +232,19 @@ final class NodeRpcClient implements RpcClient {
     private RpcRequest authorized(RpcRequest request, boolean stored) {
         CallRights.authorizeCall(context.permissions(), request, stored);
         return request;
+    }
+
+    private CompletableFuture<String> submitDurable(RpcRequest given) {
+        RpcRequest request = authorized(given, true);
+        return cluster == null || request.requestId().isEmpty()
+                ? durable.get().submit(request, context, Optional.empty())
+                : cluster.requests().submit(request, context);
+    }
+
+    private CompletableFuture<RpcResult> executeDurable(RpcRequest given) {
+        RpcRequest request = authorized(given, true);
+        return cluster == null || request.requestId().isEmpty()
+                ? durable.get().execute(request, context)
+                : cluster.requests().execute(request, context);
     }
 }

@@ -5,6 +5,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -14,6 +15,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
@@ -27,7 +29,10 @@ import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The RPC system of one node: registered functions and the requests that call them.
@@ -51,6 +56,7 @@ public final class RpcEngine implements AutoCloseable {
     private final TopicTriggers topics;
     private volatile DurableCalls durable = DurableCalls.NONE;
     private volatile ResultCache resultCache = ResultCache.NONE;
+    private volatile @Nullable ClusterRpc cluster;
 
     public RpcEngine(
             RpcSettings settings,
@@ -119,17 +125,26 @@ public final class RpcEngine implements AutoCloseable {
                         gate.withoutPayloadLimit(),
                         platform.workers());
         topics = new TopicTriggers(host, requests, () -> durable, own);
-        new BuiltIns(host).register(new ClientFunctions(host, requests, providers, topics, own));
+        new BuiltIns(host)
+                .register(new ClientFunctions(host, requests, providers, topics, own, null));
     }
 
     /** Creates the RPC operations of one client, which owns the functions it registers. */
     public RpcClient client(ClientContext context) {
+        ClusterRpc peers = cluster;
         return new NodeRpcClient(
                 requests,
-                new ClientFunctions(host, requests, providers, topics, context),
+                new ClientFunctions(
+                        host,
+                        requests,
+                        providers,
+                        topics,
+                        context,
+                        peers == null ? null : peers.functions()),
                 providers,
                 () -> durable,
-                context);
+                context,
+                peers);
     }
 
     /**
@@ -155,6 +170,20 @@ public final class RpcEngine implements AutoCloseable {
         durable =
                 new QueuedCalls(host, requests, queues.apply(own), visitor, topics::publish, own)
                         .open();
+    }
+
+    /**
+     * Connects RPC to the other nodes. Call it once, after {@link #keepRequestsIn} and before the
+     * cluster starts or clients are created.
+     *
+     * @param metrics takes each metric with its name
+     */
+    public void join(Cluster members, BiConsumer<String, Supplier<? extends Number>> metrics) {
+        ClusterRpc joined =
+                new ClusterRpc(
+                        host, members, providers, requests, (QueuedCalls) durable, topics, own);
+        joined.metrics(metrics);
+        cluster = joined;
     }
 
     /** Publishes the end of every command from now on, even if its request has progress off. */

@@ -62,7 +62,7 @@ public final class EventWaitRegistry {
 
     /** Returns whether any command waits for the end of another request's command. */
     public boolean commandsAwaited() {
-        return commands.get() > 0;
+        return commands.get() > 0 || host.router().commandsAwaitedElsewhere();
     }
 
     private static boolean isCommand(EventPlan event) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Consumer;
@@ -20,7 +21,6 @@ import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -122,73 +122,161 @@ public final class QueuedCalls implements DurableCalls {
     @Override
     public CompletableFuture<String> submit(
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
-        requests.withinDeadline(request);
-        return accept(request, caller, publication).stored().copy();
+        return draft(request, caller, publication).submit();
     }
 
     @Override
     public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
-        Duration time = host.settings().timeoutOf(requests.withinDeadline(request));
-        PendingCall pending = accept(request, caller, Optional.empty());
-        CompletableFuture<RpcResult> result =
-                pending.stored()
-                        .thenCompose(id -> pending.ended())
-                        .thenApplyAsync(
-                                payload -> read(payload, caller), host.platform().workers());
+        return draft(request, caller, Optional.empty()).execute();
+    }
+
+    /** Validates and encodes a request. */
+    public Draft draft(
+            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
+        Duration timeout = host.settings().timeoutOf(requests.withinDeadline(request));
+        Graph graph = requests.check(request, caller);
+        return new Draft(
+                StoredCall.of(
+                        request,
+                        requests.identify(request, caller),
+                        caller,
+                        host.platform().clock().millis(),
+                        publication),
+                graph,
+                caller,
+                timeout);
+    }
+
+    /** A valid request that is not stored yet. */
+    public final class Draft {
+        private final StoredCall call;
+        private final Graph graph;
+        private final ClientContext caller;
+        private final Duration timeout;
+
+        private Draft(StoredCall call, Graph graph, ClientContext caller, Duration timeout) {
+            this.call = call;
+            this.graph = graph;
+            this.caller = caller;
+            this.timeout = timeout;
+        }
+
+        public String id() {
+            return call.requestId();
+        }
+
+        public String digest() {
+            return call.digest();
+        }
+
+        public Duration timeout() {
+            return timeout;
+        }
+
+        public CompletableFuture<String> submit() {
+            return accept(call, graph, caller).stored().copy();
+        }
+
+        public CompletableFuture<RpcResult> execute() {
+            return resultWithin(timeout, accept(call, graph, caller), caller);
+        }
+    }
+
+    private CompletableFuture<RpcResult> resultWithin(
+            Duration time, PendingCall pending, ClientContext caller) {
+        CompletableFuture<RpcResult> result = resultOf(pending, caller);
         Timers.Timer timer =
                 host.platform()
                         .timers()
-                        .schedule(time.plus(GRACE), () -> late(result, pending, time));
+                        .schedule(
+                                time.plus(GRACE),
+                                () ->
+                                        result.completeExceptionally(
+                                                late(
+                                                        pending.call().requestId(),
+                                                        time,
+                                                        pending.delayReason())));
         result.whenComplete((value, error) -> timer.cancel());
         return result;
     }
 
-    private static void late(
-            CompletableFuture<RpcResult> result, PendingCall pending, Duration time) {
-        String id = pending.call().requestId();
-        result.completeExceptionally(
-                MpregException.of(
-                        ErrorCode.CALL_TIMED_OUT,
-                        "request '"
-                                + id
-                                + "' did not end within "
-                                + time
-                                + (pending.delayReason().isEmpty()
-                                        ? ""
-                                        : "; " + pending.delayReason())
-                                + "; it continues; fetch its result by id",
-                        Map.of("requestId", id)));
+    private CompletableFuture<RpcResult> resultOf(PendingCall pending, ClientContext caller) {
+        return pending.stored()
+                .thenCompose(id -> pending.ended())
+                .thenApplyAsync(payload -> read(payload, caller), host.platform().workers());
     }
 
-    private PendingCall accept(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
+    /**
+     * Returns the error for a caller whose request outlasts its timeout. The reason may be empty.
+     */
+    public static MpregException late(String id, Duration time, String reason) {
+        return MpregException.of(
+                ErrorCode.CALL_TIMED_OUT,
+                "request '"
+                        + id
+                        + "' did not end within "
+                        + time
+                        + (reason.isEmpty() ? "" : "; " + reason)
+                        + "; it continues; fetch its result by id",
+                Map.of("requestId", id));
+    }
+
+    /** Returns whether a request is open or has a result. */
+    public boolean has(String id) {
+        return pendingCalls.containsKey(id) || results.digest(id).isPresent();
+    }
+
+    /** Checks the repetition of a request, and yields whether this node has stored the first. */
+    public CompletableFuture<Boolean> repeat(String id, String digest, ClientContext caller) {
+        PendingCall pending = pendingCalls.get(id);
+        if (pending != null) {
+            requireSame(
+                    id, digest, pending.call().digest(), pending.call().caller().owner(), caller);
+            return pending.stored().thenApply(stored -> true);
+        }
+        Optional<String> known = results.digest(id);
+        known.ifPresent(first -> requireSame(id, digest, first, results.owner(id), caller));
+        return CompletableFuture.completedFuture(known.isPresent());
+    }
+
+    /** Yields the result of a request that {@link #repeat} has found. */
+    public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
+        PendingCall pending = pendingCalls.get(id);
+        return pending != null
+                ? resultOf(pending, caller)
+                : CompletableFuture.completedFuture(
+                        result(id, caller)
+                                .orElseThrow(() -> MpregRequestException.notFound("request", id)));
+    }
+
+    private PendingCall accept(StoredCall call, Graph graph, ClientContext caller) {
         if (closed) {
             throw OpenRequests.stopping();
         }
-        Graph graph = requests.check(request, caller);
         if (consumer == null) {
             begin();
         }
-        StoredCall call =
-                StoredCall.of(
-                        request,
-                        RequestIdentity.of(request, caller.caller().principal(), host.ulids()),
-                        caller,
-                        host.platform().clock().millis(),
-                        publication);
         PendingCall fresh = new PendingCall(call);
         fresh.levels(graph.levelsByName());
         PendingCall known = pendingCalls.putIfAbsent(call.requestId(), fresh);
         if (known != null) {
-            requireSameDigest(call, known.call().digest());
-            requireOwner(call, known.call().caller().owner(), caller);
+            requireSame(
+                    call.requestId(),
+                    call.digest(),
+                    known.call().digest(),
+                    known.call().caller().owner(),
+                    caller);
             return known;
         }
         Optional<String> storedDigest = results.digest(call.requestId());
         if (storedDigest.isPresent()) {
             pendingCalls.remove(call.requestId(), fresh);
-            requireSameDigest(call, storedDigest.get());
-            requireOwner(call, results.owner(call.requestId()), caller);
+            requireSame(
+                    call.requestId(),
+                    call.digest(),
+                    storedDigest.get(),
+                    results.owner(call.requestId()),
+                    caller);
             return ended(fresh);
         }
         if (fitsShare(fresh, caller.permissions().limits())) {
@@ -217,43 +305,15 @@ public final class QueuedCalls implements DurableCalls {
     }
 
     /* A repeated request gets the result of the first, so both must have one owner. */
-    private static void requireOwner(StoredCall call, String owner, ClientContext caller) {
-        CallRights.authorizeResult(caller.permissions(), call.requestId(), owner, List.of());
-    }
-
-    @Override
-    public void check(RpcRequest request, ClientContext caller) {
-        requests.withinDeadline(request);
-        requests.check(request, caller);
-        StoredCall call =
-                StoredCall.of(
-                        request,
-                        RequestIdentity.of(request, caller.caller().principal(), host.ulids()),
-                        caller,
-                        0,
-                        Optional.empty());
-        PendingCall known = pendingCalls.get(call.requestId());
-        Optional<String> digest =
-                known == null
-                        ? results.digest(call.requestId())
-                        : Optional.of(known.call().digest());
-        if (digest.isPresent()) {
-            requireSameDigest(call, digest.get());
-        } else if (pendingCalls.size() >= settings.maxCalls()) {
-            throw MpregLimitException.of(
-                    settings.maxCalls()
-                            + " durable requests are waiting, which is the limit; try again later",
-                    settings.maxCalls());
-        }
-    }
-
-    private static void requireSameDigest(StoredCall call, String digest) {
-        if (!call.digest().equals(digest)) {
+    private static void requireSame(
+            String id, String digest, String firstDigest, String firstOwner, ClientContext caller) {
+        if (!digest.equals(firstDigest)) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
-                    "another request was submitted with the id '" + call.requestId() + "'",
-                    Map.of("requestId", call.requestId()));
+                    "another request was submitted with the id '" + id + "'",
+                    Map.of("requestId", id));
         }
+        CallRights.authorizeResult(caller.permissions(), id, firstOwner, List.of());
     }
 
     /** Completes a pending call from the result that is already stored. */

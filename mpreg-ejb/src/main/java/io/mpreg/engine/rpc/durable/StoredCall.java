@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +54,7 @@ record StoredCall(
                                         .delivery(Guarantee.FIRE_AND_FORGET));
         object.put("digest", digest(Json.write(object.get("commands"))));
         object.put("since", now);
-        object.put("caller", object(by.caller()));
+        object.put("caller", CallerForm.of(by.caller()));
         publication.ifPresent(to -> object.put("publish", object(to)));
         return read(Payload.json(Json.write(object)));
     }
@@ -75,7 +74,7 @@ record StoredCall(
         }
         return new StoredCall(
                 RequestForm.request(object),
-                caller(object.object("caller")),
+                CallerForm.caller(object.object("caller")),
                 object.whole("since"),
                 object.text("digest"),
                 object.has("publish")
@@ -107,21 +106,12 @@ record StoredCall(
         return request.correlationId().orElse("");
     }
 
-    private static Map<String, Object> object(Caller caller) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("application", caller.application());
-        object.put("principal", caller.principal());
-        object.put("roles", List.copyOf(caller.roles()));
-        object.put("origin", caller.origin().name());
-        return object;
-    }
-
     private static Map<String, Object> object(ResultPublication publication) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("topic", publication.topic());
         object.put("guarantee", publication.guarantee().name());
         object.put("messageId", publication.messageId().toString());
-        object.put("caller", object(publication.by()));
+        object.put("caller", CallerForm.of(publication.by()));
         return object;
     }
 
@@ -130,15 +120,7 @@ record StoredCall(
                 object.text("topic"),
                 object.choice("guarantee", Guarantee.class, Guarantee.AT_LEAST_ONCE),
                 object.ulid("messageId"),
-                caller(object.object("caller")));
-    }
-
-    private static Caller caller(Fields object) {
-        return new Caller(
-                object.text("application"),
-                object.text("principal"),
-                Set.copyOf(object.texts("roles")),
-                object.choice("origin", Caller.Origin.class, Caller.Origin.REMOTE));
+                CallerForm.caller(object.object("caller")));
     }
 
     private static String digest(byte[] commands) {

@@ -35,7 +35,7 @@ public final class Attempt {
         this.listener = listener;
     }
 
-    Invocation invocation() {
+    public Invocation invocation() {
         return invocation;
     }
 
@@ -49,7 +49,7 @@ public final class Attempt {
     }
 
     /** Ends the attempt, unless it is already over. */
-    void end(AttemptEnd end) {
+    public void end(AttemptEnd end) {
         synchronized (lock) {
             if (state != State.OPEN) {
                 return;
@@ -78,7 +78,7 @@ public final class Attempt {
      * Runs an action on cancellation, or at once if the attempt is already cancelled. The action
      * runs on the cancelling thread and must not block, throw or run application code.
      */
-    void onCancel(Runnable action) {
+    public void onCancel(Runnable action) {
         synchronized (lock) {
             if (state == State.OPEN) {
                 cancelActions.add(action);
@@ -91,7 +91,7 @@ public final class Attempt {
     }
 
     /** Reports progress, unless the attempt is over. */
-    void progress(double percent, String step) {
+    public void progress(double percent, String step) {
         if (state == State.OPEN) {
             listener.progressed(percent, step);
         }

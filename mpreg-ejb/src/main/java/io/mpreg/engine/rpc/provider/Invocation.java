@@ -16,6 +16,7 @@ import java.util.Set;
  * @param principal the authenticated caller; empty if anonymous
  * @param roles the caller's roles
  * @param repeatable whether the caller chose the request id, so that the key can recur
+ * @param acceptsCached whether a cached result may answer the call
  * @param args the positional arguments
  * @param kwargs the named arguments
  * @param priority the rank among waiting calls
@@ -29,6 +30,7 @@ public record Invocation(
         String principal,
         Set<String> roles,
         boolean repeatable,
+        boolean acceptsCached,
         List<Payload> args,
         Map<String, Payload> kwargs,
         Priority priority,

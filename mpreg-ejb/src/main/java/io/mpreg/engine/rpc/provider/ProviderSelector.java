@@ -25,6 +25,9 @@ public final class ProviderSelector {
 
     private static final int SUGGESTIONS = 3;
 
+    /** The prefix of the resource that each provider has: the id of its node follows. */
+    private static final String NODE_RESOURCE = "node:";
+
     private final Router router;
     private final NodeInfo here;
     private final Providers providers;
@@ -96,7 +99,7 @@ public final class ProviderSelector {
     }
 
     /** Returns the reason why a provider does not fit; empty if it fits. */
-    private static Optional<String> mismatch(CommandPlan.Requirements required, Provider provider) {
+    private Optional<String> mismatch(CommandPlan.Requirements required, Provider provider) {
         FunctionOffer offer = provider.offer();
         if (required.functionId().isPresent()
                 && !required.functionId().get().equals(offer.functionId())) {
@@ -116,12 +119,17 @@ public final class ProviderSelector {
         }
         Set<String> held = offer.spec().resources();
         if (!held.containsAll(required.resources())) {
-            return Optional.of(
-                    "it lacks "
-                            + required.resources().stream()
-                                    .filter(r -> !held.contains(r))
-                                    .sorted()
-                                    .toList());
+            List<String> lacking =
+                    required.resources().stream()
+                            .filter(
+                                    r ->
+                                            !held.contains(r)
+                                                    && !r.equals(NODE_RESOURCE + provider.node()))
+                            .sorted()
+                            .toList();
+            if (!lacking.isEmpty()) {
+                return Optional.of("it lacks " + lacking);
+            }
         }
         if (required.cluster().isPresent()
                 && !required.cluster().get().equals(provider.cluster())) {
@@ -132,7 +140,7 @@ public final class ProviderSelector {
                             + required.cluster().get()
                             + "'");
         }
-        return Optional.empty();
+        return providers.suspension(provider);
     }
 
     /** Lists every provider of the function, with the reason why it fits or not. */

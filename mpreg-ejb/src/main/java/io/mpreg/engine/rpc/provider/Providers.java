@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Providers {
 
     private final Router router;
+    private final Map<Provider, String> suspensions = new ConcurrentHashMap<>();
     private final Map<String, Provider> byId = new ConcurrentHashMap<>();
     private final Gatherer<FunctionRun.Successors> successors =
             new Gatherer<>(FunctionRun.Successors::new, gathered -> {});
@@ -88,11 +90,16 @@ public final class Providers {
         if (!present.isEmpty()
                 && present.keySet().stream().noneMatch(by::owns)
                 && !by.mayShareFunction(function)) {
-            throw by.deny(
-                    Action.REGISTER,
-                    function,
-                    "somebody else provides it; choose another name, or get a rule that allows administer on it");
+            throw notOwner(function, by);
         }
+    }
+
+    /** Records and returns the denial of a function that another owner provides. */
+    public static MpregException notOwner(String function, Permissions by) {
+        return by.deny(
+                Action.REGISTER,
+                function,
+                "somebody else provides it; choose another name, or get a rule that allows administer on it");
     }
 
     private void disown(Provider provider) {
@@ -108,7 +115,15 @@ public final class Providers {
     private static void checkPair(
             Map<String, Pairing> pairs, String key, String other, String keyIs, String otherIs) {
         Pairing known = pairs.get(key);
-        if (known != null && !known.other.equals(other)) {
+        if (known != null) {
+            checkPair(known.other, key, other, keyIs, otherIs);
+        }
+    }
+
+    /** Refuses a name whose id differs from the registered one, or the reverse. */
+    public static void checkPair(
+            String registered, String key, String other, String keyIs, String otherIs) {
+        if (!registered.equals(other)) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "the function "
@@ -118,11 +133,11 @@ public final class Providers {
                             + "' is registered with the "
                             + otherIs
                             + " '"
-                            + known.other
+                            + registered
                             + "', not with '"
                             + other
                             + "'",
-                    Map.of(keyIs, key, otherIs, known.other));
+                    Map.of(keyIs, key, otherIs, registered));
         }
     }
 
@@ -149,6 +164,41 @@ public final class Providers {
         }
     }
 
+    /** Registers a provider that the catalog of a cluster has admitted. */
+    public void list(Provider provider) {
+        byId.put(provider.id(), provider);
+        router.add(provider.offer().pattern(), provider);
+    }
+
+    /** Reverts {@link #list}. */
+    public void unlist(Provider provider) {
+        router.remove(provider.offer().pattern(), provider);
+        byId.remove(provider.id(), provider);
+        suspensions.remove(provider);
+    }
+
+    /**
+     * Keeps calls from a provider for a reason, or reinstates it. Returns whether that is a change.
+     */
+    public boolean suspend(Provider provider, Optional<String> reason) {
+        return reason.isPresent()
+                ? suspensions.put(provider, reason.get()) == null
+                : suspensions.remove(provider) != null;
+    }
+
+    /** Returns the reason why a provider gets no calls; empty if it does. */
+    public Optional<String> suspension(Provider provider) {
+        return suspensions.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(suspensions.get(provider));
+    }
+
+    /** Finds a provider of this node that takes calls. */
+    public Optional<Provider> local(String id) {
+        return Optional.ofNullable(byId.get(id))
+                .filter(provider -> provider.reach().isLocal() && suspension(provider).isEmpty());
+    }
+
     /** Removes the expired idempotency keys of all providers. */
     public void sweep() {
         byId.values().forEach(Provider::sweep);
@@ -162,7 +212,7 @@ public final class Providers {
         }
     }
 
-    Collection<Provider> all() {
+    public Collection<Provider> all() {
         return List.copyOf(byId.values());
     }
 
@@ -170,6 +220,9 @@ public final class Providers {
     public List<FunctionInfo> functions() {
         Map<FunctionInfo, List<String>> nodes = new LinkedHashMap<>();
         for (Provider provider : byId.values()) {
+            if (suspension(provider).isPresent()) {
+                continue;
+            }
             List<String> at =
                     nodes.computeIfAbsent(
                             provider.offer().info(List.of()), info -> new ArrayList<>());

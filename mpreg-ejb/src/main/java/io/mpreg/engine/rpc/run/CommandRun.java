@@ -106,6 +106,7 @@ final class CommandRun implements Attempt.Listener {
                         identity.principal(),
                         owner.caller.caller().roles(),
                         identity.chosen(),
+                        owner.request.cacheable(),
                         arguments.args(),
                         arguments.kwargs(),
                         owner.request.priority(),

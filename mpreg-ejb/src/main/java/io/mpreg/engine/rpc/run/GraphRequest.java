@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -138,8 +139,19 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         if (request.progress()) {
             heartbeatTimer = schedule(services.settings().progressInterval(), this::heartbeat);
         }
+        CompletableFuture<Void> announced =
+                reserved == null ? null : services.host().router().announced();
+        if (announced == null || announced.isDone()) {
+            startRoots();
+        } else {
+            // A command may cause an awaited event on another node, which must know of the wait.
+            announced.thenRun(() -> post(this::startRoots));
+        }
+    }
+
+    private void startRoots() {
         for (int i = 0; i < runs.length; i++) {
-            if (unresolved[i] == 0) {
+            if (runs[i].plan().dependencies().isEmpty() && runs[i].plan().events().isEmpty()) {
                 ready.add(runs[i]);
             }
         }

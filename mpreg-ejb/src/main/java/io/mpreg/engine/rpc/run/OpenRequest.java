@@ -45,8 +45,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
             Consumer<OpenRequest> onEnd) {
         this.services = services;
         this.caller = caller;
-        this.identity =
-                RequestIdentity.of(request, caller.caller().principal(), services.host().ulids());
+        this.identity = services.identities().apply(request, caller);
         this.request = request;
         this.events = new RequestEvents(services, identity, request.progress());
         this.timeout = services.settings().timeoutOf(request);

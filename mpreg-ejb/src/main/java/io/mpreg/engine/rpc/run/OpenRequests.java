@@ -42,6 +42,7 @@ public final class OpenRequests {
     private final RequestServices services;
     private final SingleCallPlanner singles = new SingleCallPlanner();
     private final Map<String, OpenRequest> open = new ConcurrentHashMap<>();
+    private volatile String idSuffix = "";
     private volatile boolean closed;
 
     public OpenRequests(
@@ -58,7 +59,23 @@ public final class OpenRequests {
                         new RecentProgress(),
                         resultCache,
                         new CallTimeouts(host.platform().timers(), host.platform().clock()),
-                        new CommandDetails());
+                        new CommandDetails(),
+                        this::identify);
+    }
+
+    /** Makes generated request ids name this node from now on. */
+    public void nameNodeInIds() {
+        idSuffix = RequestIdentity.suffix(services.host().node().node());
+    }
+
+    /** Validates or generates the ids of a request. */
+    public RequestIdentity identify(RpcRequest request, ClientContext caller) {
+        return RequestIdentity.of(
+                request, caller.caller().principal(), services.host().ulids(), idSuffix);
+    }
+
+    public Supplier<ResultCache> resultCache() {
+        return services.resultCache();
     }
 
     /** Checks a request and starts it. */

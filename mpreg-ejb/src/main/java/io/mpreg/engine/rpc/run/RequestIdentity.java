@@ -8,6 +8,8 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.Escape;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The ids and the caller of a request.
@@ -23,11 +25,14 @@ public record RequestIdentity(
     private static final int MAX_ID_LENGTH = 200;
     private static final int MAX_CORRELATION_LENGTH = 256;
     private static final int MAX_ESCAPED_BYTES = 400;
+    private static final Pattern GENERATED =
+            Pattern.compile(MpregSystem.RPC.trackingPrefix() + "[0-9A-Z]{26}-(.+)");
 
     /**
      * Validates or generates a request's ids. The correlation id defaults to the calling thread's.
      */
-    public static RequestIdentity of(RpcRequest request, String principal, UlidSource ulids) {
+    public static RequestIdentity of(
+            RpcRequest request, String principal, UlidSource ulids, String suffix) {
         Optional<String> correlation =
                 request.correlationId().isPresent()
                         ? request.correlationId()
@@ -40,10 +45,21 @@ public record RequestIdentity(
         return new RequestIdentity(
                 request.requestId()
                         .map(id -> checkedAsSegment(checked("requestId", id, MAX_ID_LENGTH)))
-                        .orElseGet(() -> MpregSystem.RPC.trackingPrefix() + fresh),
+                        .orElseGet(() -> MpregSystem.RPC.trackingPrefix() + fresh + suffix),
                 correlation.orElse(fresh),
                 principal,
                 request.requestId().isPresent());
+    }
+
+    /** Returns the ending of the ids that a node of a cluster generates. */
+    static String suffix(String node) {
+        return "-" + node;
+    }
+
+    /** Returns the node that an id names, if it looks generated. */
+    public static Optional<String> nodeOf(String requestId) {
+        Matcher parts = GENERATED.matcher(requestId);
+        return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
     }
 
     /** Checks that the escaped id fits into a topic. */

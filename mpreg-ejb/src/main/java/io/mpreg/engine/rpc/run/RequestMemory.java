@@ -10,7 +10,7 @@ import io.mpreg.engine.memory.MemoryBudget;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class RequestMemory {
+public final class RequestMemory {
 
     /**
      * The smallest size that is accounted for; ten thousand smaller requests take at most 40 MB.
@@ -22,7 +22,7 @@ final class RequestMemory {
     private long held;
     private boolean closed;
 
-    RequestMemory(MemoryAccount account) {
+    public RequestMemory(MemoryAccount account) {
         this.account = account;
     }
 
@@ -31,7 +31,7 @@ final class RequestMemory {
      *
      * @throws MpregException {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} if they do not fit
      */
-    synchronized void reserve(long bytes, MemoryBudget budget) {
+    public synchronized void reserve(long bytes, MemoryBudget budget) {
         if (bytes < MIN_BYTES || closed) {
             return;
         }
@@ -42,7 +42,7 @@ final class RequestMemory {
     }
 
     /** Accounts for a value, even if it exceeds the budget. */
-    synchronized void add(long bytes) {
+    public synchronized void add(long bytes) {
         if (bytes >= MIN_BYTES && !closed) {
             account.add(bytes);
             held += bytes;
@@ -50,7 +50,7 @@ final class RequestMemory {
     }
 
     /** Releases all bytes and ignores later reservations. */
-    synchronized void close() {
+    public synchronized void close() {
         closed = true;
         if (held > 0) {
             account.release(held);

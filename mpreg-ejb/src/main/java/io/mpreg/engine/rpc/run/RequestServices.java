@@ -1,11 +1,14 @@
 package io.mpreg.engine.rpc.run;
 
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** The collaborators that all requests share. */
@@ -17,7 +20,8 @@ record RequestServices(
         RecentProgress recent,
         Supplier<ResultCache> resultCache,
         CallTimeouts timeouts,
-        CommandDetails details) {
+        CommandDetails details,
+        BiFunction<RpcRequest, ClientContext, RequestIdentity> identities) {
 
     Clock clock() {
         return host.platform().clock();

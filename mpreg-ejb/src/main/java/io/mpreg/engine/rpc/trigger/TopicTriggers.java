@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class TopicTriggers {
     private final ClientContext own;
     private volatile @Nullable Function<ClientContext, TopicClient> topics;
     private volatile boolean enabled;
+    private volatile Predicate<String> providedElsewhere = function -> false;
     // Guarded by this.
     private final Map<String, Set<TopicTrigger>> triggers = new HashMap<>();
     private final Map<String, Absent> absent = new HashMap<>();
@@ -101,6 +103,24 @@ public final class TopicTriggers {
     public void from(Function<ClientContext, TopicClient> clients, boolean on) {
         topics = clients;
         enabled = on;
+    }
+
+    /**
+     * Sets the test for functions that another node provides. Their messages are left to that node.
+     */
+    public void yieldTo(Predicate<String> elsewhere) {
+        providedElsewhere = elsewhere;
+    }
+
+    /** Stops taking messages for an absent function that another node now provides. */
+    public void appearedElsewhere(String function) {
+        Absent gone;
+        synchronized (this) {
+            gone = absent.get(function);
+        }
+        if (gone != null) {
+            host.platform().workers().execute(() -> over(gone.trigger()));
+        }
     }
 
     RpcHost host() {
@@ -192,17 +212,20 @@ public final class TopicTriggers {
 
     private void close(TopicTrigger trigger) {
         String function = trigger.offer().name();
+        boolean last;
         synchronized (this) {
             Set<TopicTrigger> all = triggers.getOrDefault(function, new HashSet<>());
             all.remove(trigger);
-            if (all.isEmpty() && !closed) {
+            last = all.isEmpty() && !closed;
+            if (last) {
                 triggers.remove(function);
                 trigger.absent();
                 absent.put(function, new Absent(trigger, later(() -> over(trigger))));
-                return;
             }
         }
-        trigger.close();
+        if (!last || providedElsewhere.test(function)) {
+            over(trigger);
+        }
     }
 
     private Timers.Timer later(Runnable action) {
@@ -213,7 +236,11 @@ public final class TopicTriggers {
 
     private void over(TopicTrigger trigger) {
         synchronized (this) {
-            absent.values().removeIf(gone -> gone.trigger() == trigger);
+            Absent gone = absent.get(trigger.offer().name());
+            if (gone != null && gone.trigger() == trigger) {
+                absent.remove(trigger.offer().name());
+                gone.end().cancel();
+            }
         }
         trigger.close();
     }

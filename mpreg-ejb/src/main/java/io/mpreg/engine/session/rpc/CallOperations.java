@@ -12,6 +12,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -153,7 +154,9 @@ public final class CallOperations {
     }
 
     private static void cancel(RpcClient rpc, RequestFields fields, PendingReply answer) {
-        answer.ok("cancelled", rpc.cancel(fields.text("requestId")));
+        answer.okWhenDone(
+                SessionRpc.of(rpc).cancelAsync(fields.text("requestId")),
+                cancelled -> new Object[] {"cancelled", cancelled});
     }
 
     private static void list(RpcClient rpc, RequestFields fields, PendingReply answer) {

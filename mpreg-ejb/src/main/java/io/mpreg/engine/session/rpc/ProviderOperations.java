@@ -8,6 +8,7 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -72,11 +73,16 @@ public final class ProviderOperations {
                         fields.optionalText("publishTo"));
         session.admission().checkRegistrationLimit("functions", providers, "");
         RemoteFunction function = new RemoteFunction(this);
-        Registration registration = session.client().rpc().register(spec, function::invoke);
+        SessionRpc rpc = SessionRpc.of(session.client().rpc());
+        Registration registration = rpc.registerHere(spec, function::invoke);
         function.registered(registration);
         providers.put(registration.id(), function);
-        answer.ok("provider", registration.id());
-        function.open();
+        rpc.announced()
+                .thenRun(
+                        () -> {
+                            answer.ok("provider", registration.id());
+                            function.open();
+                        });
         if (session.isClosed()) {
             close();
         }

@@ -1,0 +1,168 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.Priority;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.rpc.provider.AttemptEnd;
+import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.wire.bin.Arguments;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The frames of an attempt on another node. Each begins with the number that the calling node gave
+ * the attempt. A later version may append fields.
+ */
+final class CallFrames {
+    static final FrameType INVOKE = new FrameType(32, "rpc.invoke");
+    static final FrameType END = new FrameType(33, "rpc.end");
+    static final FrameType CANCEL = new FrameType(34, "rpc.cancel");
+    static final FrameType PROGRESS = new FrameType(35, "rpc.progress");
+
+    private static final int REPEATABLE = 1;
+    private static final int ACCEPTS_CACHED = 2;
+
+    private static final int RETURNED = 0;
+    private static final int RAISED = 1;
+    private static final int REFUSED = 2;
+    private static final int NOT_STARTED = 3;
+    private static final int LOST = 4;
+    private static final int DENIED = 5;
+
+    private static final Priority[] PRIORITIES = Priority.values();
+
+    private CallFrames() {}
+
+    /**
+     * The start of an attempt. The deadline travels as the time that is left, because clocks
+     * differ.
+     */
+    record Invoke(long number, String provider, Invocation invocation) {
+        BinaryWriter write(long now) {
+            BinaryWriter out =
+                    begin(number)
+                            .text(provider)
+                            .octet(
+                                    (invocation.repeatable() ? REPEATABLE : 0)
+                                            | (invocation.acceptsCached() ? ACCEPTS_CACHED : 0))
+                            .octet(invocation.priority().ordinal())
+                            .number(Math.max(0, invocation.deadline() - now))
+                            .text(invocation.requestId())
+                            .text(invocation.command())
+                            .text(invocation.function())
+                            .text(invocation.correlationId())
+                            .text(invocation.principal())
+                            .number(invocation.roles().size());
+            invocation.roles().forEach(out::text);
+            Arguments.positional(out, invocation.args());
+            Arguments.named(out, invocation.kwargs());
+            return out.end();
+        }
+
+        static Invoke read(BinaryReader in, long now) {
+            long number = in.number();
+            String provider = in.text();
+            int flags = in.octet();
+            Priority priority = PRIORITIES[Math.min(in.octet(), PRIORITIES.length - 1)];
+            long deadline = now + in.number();
+            return new Invoke(
+                    number,
+                    provider,
+                    new Invocation(
+                            in.text(),
+                            in.text(),
+                            in.text(),
+                            in.text(),
+                            in.text(),
+                            roles(in),
+                            (flags & REPEATABLE) != 0,
+                            (flags & ACCEPTS_CACHED) != 0,
+                            Arguments.positional(in),
+                            Arguments.named(in),
+                            priority,
+                            deadline));
+        }
+
+        private static Set<String> roles(BinaryReader in) {
+            List<String> roles = new ArrayList<>();
+            for (long left = in.number(); left > 0; left--) {
+                roles.add(in.text());
+            }
+            return roles.isEmpty() ? Set.of() : Set.copyOf(roles);
+        }
+    }
+
+    /**
+     * The result of an attempt.
+     *
+     * @param load the attempts that the provider still has, from all nodes
+     */
+    record End(long number, int load, AttemptEnd end) {
+        BinaryWriter write() {
+            BinaryWriter out = begin(number).number(load);
+            if (end instanceof AttemptEnd.Returned returned) {
+                Arguments.value(out.octet(RETURNED), returned.value());
+            } else {
+                out.octet(kind()).text(end.outcome().error().orElseThrow().message());
+            }
+            return out.end();
+        }
+
+        private int kind() {
+            if (end instanceof AttemptEnd.Lost lost) {
+                return lost.started() ? LOST : NOT_STARTED;
+            }
+            if (end instanceof AttemptEnd.Refused) {
+                return REFUSED;
+            }
+            return end instanceof AttemptEnd.Denied ? DENIED : RAISED;
+        }
+
+        /** Reads a frame. A kind of a later version is a failure, which is never tried again. */
+        static End read(BinaryReader in) {
+            long number = in.number();
+            int load = (int) in.number();
+            AttemptEnd end =
+                    switch (in.octet()) {
+                        case RETURNED -> new AttemptEnd.Returned(Arguments.value(in));
+                        case REFUSED -> new AttemptEnd.Refused(in.text());
+                        case NOT_STARTED -> new AttemptEnd.Lost(in.text(), false);
+                        case LOST -> new AttemptEnd.Lost(in.text(), true);
+                        case DENIED -> new AttemptEnd.Denied(in.text());
+                        default -> new AttemptEnd.Raised(in.text());
+                    };
+            return new End(number, load, end);
+        }
+    }
+
+    /** A function's report of its progress. */
+    record Progress(long number, double percent, String step) {
+        BinaryWriter write() {
+            return begin(number)
+                    .number(Double.doubleToLongBits(Math.abs(percent)))
+                    .text(step)
+                    .end();
+        }
+
+        static Progress read(BinaryReader in) {
+            return new Progress(in.number(), Double.longBitsToDouble(in.number()), in.text());
+        }
+    }
+
+    static BinaryWriter cancel(long number) {
+        return begin(number).end();
+    }
+
+    private static BinaryWriter begin(long number) {
+        return new BinaryWriter().begin(0).number(number);
+    }
+
+    /** Returns a reader at the first field of a frame. */
+    static BinaryReader open(byte[] bytes, int offset, int length) {
+        BinaryReader in = new BinaryReader(bytes, offset, offset + length, null);
+        in.next();
+        return in;
+    }
+}

@@ -1,0 +1,73 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.trigger.TopicTriggers;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The part of RPC that connects one node to the others. It must be created before the cluster
+ * starts.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class ClusterRpc {
+    private final RpcHost host;
+    private final Cluster cluster;
+    private final CallSender sender;
+    private final OutgoingCalls outgoing;
+    private final IncomingCalls incoming;
+    private final FunctionCatalog functions;
+    private final RemoteRequests requests;
+
+    public ClusterRpc(
+            RpcHost host,
+            Cluster cluster,
+            Providers providers,
+            OpenRequests open,
+            QueuedCalls durable,
+            TopicTriggers triggers,
+            ClientContext own) {
+        this.host = host;
+        this.cluster = cluster;
+        sender = new CallSender(cluster);
+        outgoing = new OutgoingCalls(cluster, sender, host.platform().clock());
+        incoming = new IncomingCalls(host, cluster, sender, providers, open.resultCache());
+        functions =
+                new FunctionCatalog(
+                        host, cluster, providers, outgoing, triggers::appearedElsewhere);
+        requests = new RemoteRequests(host, cluster, durable);
+        triggers.yieldTo(functions::isProvidedElsewhere);
+        open.nameNodeInIds();
+        cluster.onRequest(RequestQuery.TYPE, new QueryAnswers(open, durable, own));
+    }
+
+    public FunctionCatalog functions() {
+        return functions;
+    }
+
+    public RemoteRequests requests() {
+        return requests;
+    }
+
+    /**
+     * Returns a future that completes when the other nodes know this node's functions and their
+     * topics.
+     */
+    public CompletableFuture<Void> announced() {
+        return CompletableFuture.allOf(cluster.catalog().propagated(), host.router().announced());
+    }
+
+    /** Reports each metric with its name. */
+    public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
+        outgoing.metrics(registry);
+        incoming.metrics(registry);
+        registry.accept("rpc.cluster.waiting", sender::waiting);
+    }
+}

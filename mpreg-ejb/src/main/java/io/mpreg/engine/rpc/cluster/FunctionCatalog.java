@@ -1,0 +1,219 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The providers of all nodes: it announces this node's and registers those of the others.
+ *
+ * <p>A registration that conflicts with a known provider is refused. Nodes that did not know of
+ * each other can still register one name with two ids or owners. Then the oldest claim holds the
+ * name on every node, and conflicting providers are suspended until it is gone.
+ *
+ * <p><b>Threads.</b> Thread-safe. It is locked before {@link Providers}.
+ */
+public final class FunctionCatalog {
+    private static final System.Logger LOG = System.getLogger(FunctionCatalog.class.getName());
+    private static final String KIND = "function";
+
+    private final RpcHost host;
+    private final Cluster cluster;
+    private final Providers providers;
+    private final OutgoingCalls calls;
+    private final Consumer<String> appeared;
+
+    // Guarded by this.
+    private final Map<String, Listed> byKey = new HashMap<>();
+    private final Map<String, TreeSet<Listed>> byName = new HashMap<>();
+    private final Map<String, TreeSet<Listed>> byFunctionId = new HashMap<>();
+
+    private record Listed(
+            String key, Provider provider, FunctionEntry entry, Runnable standingChanged) {
+        static final Comparator<Listed> OLDEST_FIRST =
+                Comparator.comparing((Listed listed) -> listed.entry.claim())
+                        .thenComparing(Listed::key);
+    }
+
+    /**
+     * Creates the catalog.
+     *
+     * @param appeared takes the name of each function that another node begins to provide
+     */
+    FunctionCatalog(
+            RpcHost host,
+            Cluster cluster,
+            Providers providers,
+            OutgoingCalls calls,
+            Consumer<String> appeared) {
+        this.host = host;
+        this.cluster = cluster;
+        this.providers = providers;
+        this.calls = calls;
+        this.appeared = appeared;
+        providers.all().forEach(builtIn -> announce(builtIn, true, () -> {}));
+        cluster.catalog().watch(KIND, this::changed);
+    }
+
+    /**
+     * Registers a provider of this node and tells the others.
+     *
+     * @param standingChanged runs on a worker when the provider is suspended or reinstated
+     * @throws MpregException as {@link Providers#add}, for the providers of any node
+     */
+    public synchronized void add(Provider provider, Permissions by, Runnable standingChanged) {
+        FunctionOffer offer = provider.offer();
+        Optional<Listed> holder = serving(byName, offer.name()).findFirst();
+        boolean mayShare = by.mayShareFunction(offer.name());
+        if (holder.isPresent()
+                && !mayShare
+                && serving(byName, offer.name()).noneMatch(other -> by.owns(other.entry.owner()))) {
+            throw Providers.notOwner(offer.name(), by);
+        }
+        holder.ifPresent(
+                other ->
+                        Providers.checkPair(
+                                other.entry.offer().functionId(),
+                                offer.name(),
+                                offer.functionId(),
+                                "name",
+                                "id"));
+        if (holder.isEmpty()) {
+            serving(byFunctionId, offer.functionId())
+                    .findFirst()
+                    .ifPresent(
+                            other ->
+                                    Providers.checkPair(
+                                            other.entry.offer().name(),
+                                            offer.functionId(),
+                                            offer.name(),
+                                            "id",
+                                            "name"));
+        }
+        providers.list(provider);
+        announce(provider, mayShare, standingChanged);
+    }
+
+    /** Unregisters a provider of this node. */
+    public synchronized void remove(Provider provider) {
+        cluster.catalog().remove(KIND, key(provider));
+        unlist(key(provider));
+    }
+
+    /** Returns whether another node serves a function. */
+    synchronized boolean isProvidedElsewhere(String function) {
+        return serving(byName, function).anyMatch(listed -> !listed.provider.reach().isLocal());
+    }
+
+    private Stream<Listed> serving(Map<String, TreeSet<Listed>> index, String key) {
+        TreeSet<Listed> all = index.get(key);
+        return all == null
+                ? Stream.empty()
+                : all.stream().filter(listed -> providers.suspension(listed.provider).isEmpty());
+    }
+
+    private static String key(Provider provider) {
+        return provider.offer().name() + " " + provider.id();
+    }
+
+    private void announce(Provider provider, boolean mayShare, Runnable standingChanged) {
+        String claim =
+                serving(byName, provider.offer().name())
+                        .findFirst()
+                        .map(holder -> holder.entry.claim())
+                        .orElseGet(
+                                () ->
+                                        HexFormat.of().toHexDigits(cluster.clock().next())
+                                                + " "
+                                                + cluster.self().node());
+        FunctionEntry entry =
+                new FunctionEntry(provider.offer(), provider.ownerName(), mayShare, claim);
+        index(new Listed(key(provider), provider, entry, standingChanged));
+        cluster.catalog().put(KIND, key(provider), entry.write());
+    }
+
+    private void changed(Member owner, String key, byte @Nullable [] value) {
+        FunctionEntry entry = value == null ? null : FunctionEntry.read(value);
+        synchronized (this) {
+            unlist(key);
+            if (entry == null) {
+                return;
+            }
+            Provider provider =
+                    new RemoteProvider(
+                            key.substring(key.lastIndexOf(' ') + 1), owner, entry, host, calls);
+            index(new Listed(key, provider, entry, () -> {}));
+            providers.list(provider);
+        }
+        appeared.accept(entry.offer().name());
+    }
+
+    private void index(Listed listed) {
+        FunctionOffer offer = listed.entry.offer();
+        byKey.put(listed.key, listed);
+        byFunctionId
+                .computeIfAbsent(offer.functionId(), id -> new TreeSet<>(Listed.OLDEST_FIRST))
+                .add(listed);
+        TreeSet<Listed> all =
+                byName.computeIfAbsent(offer.name(), name -> new TreeSet<>(Listed.OLDEST_FIRST));
+        Listed before = all.isEmpty() ? listed : all.first();
+        all.add(listed);
+        judge(listed, all.first());
+        judgeAgain(all, before);
+    }
+
+    private void unlist(String key) {
+        Listed listed = byKey.remove(key);
+        if (listed == null) {
+            return;
+        }
+        FunctionOffer offer = listed.entry.offer();
+        providers.unlist(listed.provider);
+        byFunctionId.computeIfPresent(
+                offer.functionId(), (id, all) -> all.remove(listed) && all.isEmpty() ? null : all);
+        TreeSet<Listed> all = Objects.requireNonNull(byName.get(offer.name()));
+        Listed before = all.first();
+        all.remove(listed);
+        if (all.isEmpty()) {
+            byName.remove(offer.name());
+        } else {
+            judgeAgain(all, before);
+        }
+    }
+
+    private void judgeAgain(TreeSet<Listed> all, Listed formerHolder) {
+        if (!all.first().entry.holdsLike(formerHolder.entry)) {
+            all.forEach(listed -> judge(listed, all.first()));
+        }
+    }
+
+    private void judge(Listed listed, Listed holder) {
+        Optional<String> conflict = listed.entry.conflictWith(holder.entry);
+        if (providers.suspend(listed.provider, conflict) && listed.provider.reach().isLocal()) {
+            conflict.ifPresent(
+                    reason ->
+                            LOG.log(
+                                    System.Logger.Level.WARNING,
+                                    "MPREG-1409: function {0} gets no calls on this node: on node {1}, {2}. Unregister one of them",
+                                    LogText.of(listed.entry.offer().name()),
+                                    holder.provider.node(),
+                                    LogText.of(reason)));
+            host.platform().workers().execute(listed.standingChanged);
+        }
+    }
+}

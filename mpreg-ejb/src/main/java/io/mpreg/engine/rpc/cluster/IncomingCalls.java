@@ -1,0 +1,258 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.Cacheability;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.rpc.provider.Attempt;
+import io.mpreg.engine.rpc.provider.AttemptEnd;
+import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.run.RequestMemory;
+import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts that other nodes make at this node's providers. An attempt counts against the limit
+ * of requests until its result has left. It is cancelled when its caller says so, is lost, or has
+ * run out of time.
+ *
+ * <p><b>Threads.</b> Thread-safe. The receiving thread hands an attempt to its provider, and the
+ * function's thread sends the result.
+ */
+final class IncomingCalls {
+    /** The period of the check for attempts whose cancellation has not come. */
+    private static final Duration SWEEP = Duration.ofSeconds(1);
+
+    private final RpcHost host;
+    private final CallSender sender;
+    private final Providers providers;
+    private final Supplier<ResultCache> cache;
+    private final Map<Key, Call> open = new ConcurrentHashMap<>();
+    private final AtomicBoolean sweeping = new AtomicBoolean();
+    private final LongAdder received = new LongAdder();
+    private final LongAdder refused = new LongAdder();
+
+    private record Key(Member caller, long number) {}
+
+    IncomingCalls(
+            RpcHost host,
+            Cluster cluster,
+            CallSender sender,
+            Providers providers,
+            Supplier<ResultCache> cache) {
+        this.host = host;
+        this.sender = sender;
+        this.providers = providers;
+        this.cache = cache;
+        cluster.onFrame(CallFrames.INVOKE, this::invoked);
+        cluster.onFrame(CallFrames.CANCEL, this::cancelled);
+        cluster.onLost(this::lost);
+    }
+
+    void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
+        registry.accept("rpc.cluster.callsIn", received::sum);
+        registry.accept("rpc.cluster.openIn", open::size);
+        registry.accept("rpc.cluster.refused", refused::sum);
+    }
+
+    private void invoked(Member from, byte[] bytes, int offset, int length) {
+        CallFrames.Invoke frame =
+                CallFrames.Invoke.read(
+                        CallFrames.open(bytes, offset, length), host.platform().clock().nanos());
+        Key key = new Key(from, frame.number());
+        received.increment();
+        Optional<Provider> provider = providers.local(frame.provider());
+        if (provider.isEmpty()) {
+            refuse(
+                    key,
+                    new AttemptEnd.Lost("the provider on " + here() + " was unregistered", false));
+            return;
+        }
+        if (open.size() >= host.settings().maxRequests()) {
+            refuse(
+                    key,
+                    new AttemptEnd.Refused(
+                            here()
+                                    + " runs "
+                                    + host.settings().maxRequests()
+                                    + " calls of other nodes, no more are admitted (mpreg.rpc.max-requests)"));
+            return;
+        }
+        Call call = new Call(key, provider.get(), frame.invocation());
+        try {
+            call.memory.reserve(length, host.memory());
+        } catch (MpregException e) {
+            refuse(key, new AttemptEnd.Refused(here() + ": " + e.getMessage()));
+            return;
+        }
+        open.put(key, call);
+        sweepLater();
+        call.start();
+    }
+
+    /* A refusal does not wait for a full lane, because nothing would bound the waiting ones. */
+    private void refuse(Key key, AttemptEnd end) {
+        refused.increment();
+        sender.trySend(
+                key.caller(), CallFrames.END, new CallFrames.End(key.number(), 0, end).write());
+    }
+
+    private String here() {
+        return "node '" + host.node().node() + "'";
+    }
+
+    private void cancelled(Member from, byte[] bytes, int offset, int length) {
+        Call call = open.get(new Key(from, CallFrames.open(bytes, offset, length).number()));
+        if (call != null) {
+            call.cancel();
+        }
+    }
+
+    private void lost(Member member) {
+        for (Call call : open.values()) {
+            if (call.key.caller().equals(member)) {
+                call.cancel();
+                // The member may still be there, unaware of the loss.
+                sender.trySend(
+                        member,
+                        CallFrames.END,
+                        new CallFrames.End(
+                                        call.key.number(),
+                                        0,
+                                        new AttemptEnd.Lost(
+                                                "the link to "
+                                                        + here()
+                                                        + " was lost during the call; the function may have run",
+                                                true))
+                                .write());
+            }
+        }
+    }
+
+    private void sweepLater() {
+        if (!sweeping.get() && sweeping.compareAndSet(false, true)) {
+            host.platform().timers().schedule(SWEEP, this::sweep);
+        }
+    }
+
+    private void sweep() {
+        sweeping.set(false);
+        if (open.isEmpty()) {
+            return;
+        }
+        sweepLater();
+        long now = host.platform().clock().nanos();
+        List<Call> late =
+                open.values().stream()
+                        .filter(call -> call.attempt.invocation().deadline() - now < 0)
+                        .toList();
+        if (!late.isEmpty()) {
+            host.platform().workers().execute(() -> late.forEach(Call::cancel));
+        }
+    }
+
+    private final class Call implements Attempt.Listener, CallSender.Frame {
+        private final Key key;
+        private final Provider provider;
+        private final Attempt attempt;
+        private final RequestMemory memory = new RequestMemory(host.requestMemory());
+        private ResultCache.@Nullable Place reservation;
+        private volatile @Nullable AttemptEnd result;
+
+        Call(Key key, Provider provider, Invocation invocation) {
+            this.key = key;
+            this.provider = provider;
+            this.attempt = new Attempt(invocation, this);
+        }
+
+        /**
+         * Answers from this node's cache, where the provider's application invalidates, or invokes
+         * the function.
+         */
+        void start() {
+            Optional<Cacheability> rules = provider.offer().spec().cacheable();
+            if (rules.isPresent() && attempt.invocation().acceptsCached()) {
+                ResultCache.Key entry = provider.offer().cacheKey(attempt.invocation());
+                Optional<Payload> cached = cache.get().find(entry);
+                if (cached.isPresent()) {
+                    attempt.end(new AttemptEnd.Returned(cached.get()));
+                    return;
+                }
+                reservation = cache.get().reserve(entry, rules.get()).orElse(null);
+                if (reservation != null) {
+                    attempt.onCancel(reservation::close);
+                }
+            }
+            provider.invoke(attempt);
+        }
+
+        @Override
+        public void progressed(double percent, String step) {
+            sender.trySend(
+                    key.caller(),
+                    CallFrames.PROGRESS,
+                    new CallFrames.Progress(key.number(), percent, step).write());
+        }
+
+        @Override
+        public void attemptEnded(Invocation invocation, AttemptEnd end) {
+            result = end;
+            try (ResultCache.Place place = reservation) {
+                if (end instanceof AttemptEnd.Returned returned) {
+                    memory.add(returned.value().weight());
+                    if (place != null) {
+                        place.keep(returned.value());
+                    }
+                }
+            } finally {
+                sender.send(key.caller(), this);
+            }
+        }
+
+        @Override
+        public FrameType type() {
+            return CallFrames.END;
+        }
+
+        @Override
+        public BinaryWriter encode() {
+            return new CallFrames.End(
+                            key.number(), provider.outstanding(), Objects.requireNonNull(result))
+                    .write();
+        }
+
+        @Override
+        public void left(boolean sent) {
+            release();
+        }
+
+        void cancel() {
+            attempt.cancel();
+            if (result != null) {
+                sender.withdraw(key.caller(), this);
+            }
+            release();
+        }
+
+        private void release() {
+            open.remove(key);
+            memory.close();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.wire.rpc.ProgressForm;
+import io.mpreg.wire.rpc.ResultForm;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The answers to other nodes' questions about this node's requests. They run on workers, because
+ * they may read storage.
+ */
+final class QueryAnswers implements RequestHandler {
+    private static final Map<String, ?> YES = Map.of("found", true);
+    private static final Map<String, ?> NO = Map.of();
+
+    private final OpenRequests requests;
+    private final QueuedCalls durable;
+    private final ClientContext own;
+
+    QueryAnswers(OpenRequests requests, QueuedCalls durable, ClientContext own) {
+        this.requests = requests;
+        this.durable = durable;
+        this.own = own;
+    }
+
+    @Override
+    public CompletionStage<byte[]> answer(Member from, byte[] frame) {
+        return CompletableFuture.completedFuture(RequestQuery.read(frame))
+                .thenComposeAsync(this::answer, own.callbacks());
+    }
+
+    private CompletionStage<byte[]> answer(RequestQuery query) {
+        ClientContext caller =
+                new ClientContext(query.caller(), own.codec(), own.gate(), own.callbacks());
+        Permissions by = caller.permissions();
+        String id = query.id();
+        return switch (query.kind()) {
+            case CANCEL -> now(requests.cancel(id, by) || durable.cancel(id, by) ? YES : NO);
+            case PROGRESS -> now(requests.progress(id, by).map(ProgressForm::of).orElse(Map.of()));
+            case ACTIVE ->
+                    now(
+                            Map.of(
+                                    "commands",
+                                    requests.active(by).stream().map(ProgressForm::of).toList()));
+            case RESULT ->
+                    now(
+                            durable.result(id, caller)
+                                    .<Map<String, ?>>map(ResultForm::of)
+                                    .orElse(durable.has(id) ? YES : NO));
+            case STORED ->
+                    durable.repeat(id, query.digest(), caller)
+                            .thenCompose(stored -> now(stored ? YES : NO));
+            case AWAIT ->
+                    durable.awaitResult(id, caller)
+                            .thenCompose(result -> now(ResultForm.of(result)));
+        };
+    }
+
+    private static CompletionStage<byte[]> now(Map<String, ?> answer) {
+        return CompletableFuture.completedFuture(RequestQuery.frame(answer));
+    }
+}

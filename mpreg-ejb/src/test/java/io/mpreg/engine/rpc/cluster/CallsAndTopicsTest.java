@@ -1,0 +1,119 @@
+package io.mpreg.engine.rpc.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Registration;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.Publication;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Triggers, awaited events and progress topics across nodes. */
+class CallsAndTopicsTest extends ClusterFixture {
+    private static final FunctionSpec F = FunctionSpec.named("f");
+    private static final FunctionSpec TRIGGERED = F.topics("in").publishTo("out");
+
+    private List<Object> listen(String pattern) {
+        List<Object> heard = new ArrayList<>();
+        nodes.client("c")
+                .topics()
+                .subscribe(pattern, Object.class, message -> heard.add(message.body()));
+        return heard;
+    }
+
+    private List<Object> resultsOfTen(Guarantee guarantee) {
+        pass(50);
+        List<Object> heard = listen("out");
+        for (int i = 0; i < 10; i++) {
+            nodes.client(i % 2 == 0 ? "a" : "c")
+                    .topics()
+                    .publishAsync(Publication.on("in").payload(i).guarantee(guarantee));
+        }
+        pass(100);
+        return heard;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FIRE_AND_FORGET", "AT_LEAST_ONCE"})
+    void aMessageIsOneCallWhileProvidersMove(Guarantee guarantee) {
+        Registration first = serve("a", TRIGGERED);
+        Registration second = serve("b", TRIGGERED);
+        assertThat(resultsOfTen(guarantee)).hasSize(10);
+        first.close();
+        assertThat(resultsOfTen(guarantee)).hasSize(10).containsOnly("b");
+        second.close();
+        serve("a", TRIGGERED);
+        assertThat(resultsOfTen(guarantee)).hasSize(10).containsOnly("a");
+    }
+
+    @Test
+    void aSuspendedProviderTakesNoMessages() {
+        nodes.network().isolate("a");
+        pass(4000);
+        serve("b", TRIGGERED);
+        pass(10);
+        serve("a", TRIGGERED.functionId("other").publishTo("astray"));
+        nodes.network().heal();
+        pass(4000);
+        assertThat(resultsOfTen(Guarantee.FIRE_AND_FORGET)).hasSize(10).containsOnly("b");
+    }
+
+    @Test
+    void aCommandGetsTheEventThatItsOwnRequestCausesElsewhere() {
+        rpc("b").register(
+                        F,
+                        call -> {
+                            nodes.client("c").topics().publish("paid", "yes");
+                            return 0;
+                        });
+        for (int i = 0; i < 20; i++) {
+            assertThat(
+                            outcome(
+                                    begin(
+                                            "a",
+                                            RpcRequest.of(
+                                                    Command.of("pay", "f"),
+                                                    Command.of(
+                                                            "x",
+                                                            "mpreg.echo",
+                                                            Ref.event("paid"))))))
+                    .isEqualTo("yes");
+            pass(20_000);
+        }
+    }
+
+    @Test
+    void aCommandWaitsForTheCommandOfAnotherNode() {
+        serve("b", F);
+        var waiting =
+                begin(
+                        "a",
+                        RpcRequest.of(
+                                Command.of("x", "mpreg.echo", Ref.to("e"))
+                                        .after(
+                                                EventDependency.on(
+                                                        "e",
+                                                        EventDependency.Type.RPC_COMMAND,
+                                                        "job:x.completed"))));
+        begin("c", request().requestId("job"));
+        assertThat(outcome(waiting)).isEqualTo("b");
+    }
+
+    @Test
+    void progressIsPublishedOnceForAThirdNode() {
+        List<Object> heard = listen("mpreg.rpc.command.*.progress");
+        hold("b", F);
+        begin("a", request().progress(true));
+        held.get(0).context().progress(40, "counting");
+        pass(20);
+        assertThat(heard).singleElement().asString().contains("counting", "node=b");
+    }
+}
