@@ -58,6 +58,14 @@ function timeline(events) {
   }));
 }
 
+function desks(nodes) {
+  const select = $("desks");
+  const [any, ...shown] = select.options;
+  if (shown.map((option) => option.value).join() === nodes.join()) return;
+  const chosen = select.value;
+  select.replaceChildren(any, ...nodes.map((node) => new Option(node, node, false, node === chosen)));
+}
+
 function show(summary) {
   $("state").textContent = summary.failure || STATES[summary.state] || summary.state;
   $("events").textContent = whole.format(summary.events);
@@ -67,7 +75,9 @@ function show(summary) {
   $("hitRate").textContent = `${(100 * summary.cache.hitRate).toFixed(1)} %`;
   $("lookups").textContent = `${whole.format(summary.cache.hits + summary.cache.misses)} airport look-ups`;
   $("node").textContent = summary.node;
-  $("attachment").textContent = `reached ${summary.attachment.toLowerCase()}`;
+  $("attachment").textContent = `reached ${summary.attachment.toLowerCase()}`
+    + (summary.desks.length > 1 ? `, one of ${summary.desks.length} desks` : "");
+  desks(summary.desks);
   bars("byNetwork", summary.byNetwork);
   bars("byClass", summary.byClass);
   strongest(summary.strongest);

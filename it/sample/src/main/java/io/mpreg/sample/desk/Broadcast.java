@@ -1,7 +1,9 @@
 package io.mpreg.sample.desk;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.topic.Publication;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +16,10 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Publishes the feed once, when the application has started. */
+/**
+ * Publishes the feed once, when the application has started. In a cluster every desk does so, under
+ * the same message ids, so each earthquake is one message for all subscribers.
+ */
 @ApplicationScoped
 public class Broadcast {
 
@@ -29,6 +34,7 @@ public class Broadcast {
     @Inject MpregClient mpreg;
     @Inject QuakeFeed feed;
     @Inject Desk desk;
+    @Inject Ledger ledger;
 
     void start(@Observes @Initialized(ApplicationScoped.class) Object event) {
         executor.execute(this::run);
@@ -54,13 +60,20 @@ public class Broadcast {
 
     private void run() {
         try {
-            desk.open();
+            int replayed = desk.open();
             List<Quake> quakes = feed.quakes();
             total = quakes.size();
-            for (int i = quakes.size() - 1; i >= 0 && !stopping; i--) {
+            for (int i = quakes.size() - 1; i >= 0 && replayed < total && !stopping; i--) {
                 Quake quake = quakes.get(i);
-                mpreg.topics().publish(quake.topic(), quake);
-                published.incrementAndGet();
+                Publication once =
+                        Publication.on(quake.topic())
+                                .payload(quake)
+                                .header("node", mpreg.node().node())
+                                .messageId(quake.messageId())
+                                .guarantee(Guarantee.EXACTLY_ONCE);
+                if (!ledger.has(quake.id()) && !mpreg.topics().publish(once).duplicate()) {
+                    published.incrementAndGet();
+                }
             }
             LOG.log(Level.INFO, "the desk has published {0} earthquakes", published.get());
         } catch (MpregException e) {

@@ -14,10 +14,12 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
@@ -42,13 +44,17 @@ public class Desk {
     @Inject QuakeFunctions functions;
     @Inject Ledger ledger;
 
-    /** Provides the functions, then consumes alerts, then subscribes to earthquakes. */
-    void open() {
+    /**
+     * Provides the functions, then consumes alerts, then subscribes to earthquakes.
+     *
+     * @return the number of earthquakes that other desks have published before
+     */
+    int open() {
         open.push(
                 mpreg.rpc()
                         .register(
                                 FunctionSpec.named("geo.nearest-airport")
-                                        .resources("airports")
+                                        .resources("airports", "desk-" + mpreg.node().node())
                                         .idempotent(true)
                                         .description("the airport nearest to a place"),
                                 call ->
@@ -74,16 +80,23 @@ public class Desk {
                                                         call.kwarg("airportKm", Double.class)))));
         mpreg.queues().create(QueueSpec.named(ALERTS));
         open.push(mpreg.queues().consume(ALERTS, Quake.class, this::alert));
-        open.push(
+        Subscription quakes =
                 mpreg.topics()
                         .subscribe(
-                                SubscriptionSpec.of("quake.#").onSlow(SlowConsumerPolicy.BLOCK),
+                                SubscriptionSpec.of("quake.#")
+                                        .backlog(Duration.ofHours(1))
+                                        .onSlow(SlowConsumerPolicy.BLOCK),
                                 Quake.class,
-                                this::quake));
+                                this::quake);
+        open.push(quakes);
+        return quakes.replayed();
     }
 
     private void quake(Message<Quake> message) {
         Quake quake = requireNonNull(message.body());
+        if (ledger.has(quake.id())) {
+            return;
+        }
         String correlationId =
                 message.headers().correlationId().orElseGet(() -> message.id().toString());
         RpcResult found = mpreg.rpc().execute(question(quake).correlationId(correlationId));

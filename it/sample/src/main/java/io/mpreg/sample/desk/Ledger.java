@@ -29,6 +29,10 @@ public class Ledger {
         quakes.put(enriched.quake().id(), new Entry(enriched, correlationId));
     }
 
+    boolean has(String quakeId) {
+        return quakes.containsKey(quakeId);
+    }
+
     void alertSent(String quakeId) {
         alertsSent.add(quakeId);
     }

@@ -1,5 +1,9 @@
 package io.mpreg.sample.desk;
 
+import io.mpreg.api.Ulid;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
 /**
  * An earthquake as reported by a seismic network.
  *
@@ -25,5 +29,13 @@ public record Quake(
     /** Returns the topic on which this earthquake is published. */
     public String topic() {
         return "quake." + network + "." + MagnitudeClass.of(magnitude).label();
+    }
+
+    /** Returns the id of its message, which is the same on every node. */
+    Ulid messageId() {
+        return new Ulid(
+                time << 16,
+                UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))
+                        .getLeastSignificantBits());
     }
 }

@@ -27,6 +27,11 @@ public class Report {
                 state(),
                 broadcast.failure(),
                 mpreg.node().node(),
+                mpreg.rpc().functions("geo.nearest-airport").stream()
+                        .flatMap(function -> function.nodes().stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 mpreg.attachment().name(),
                 broadcast.total(),
                 ledger.size(),

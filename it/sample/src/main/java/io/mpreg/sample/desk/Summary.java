@@ -9,6 +9,7 @@ import java.util.Map;
  * @param state {@code STARTING}, {@code RUNNING}, {@code COMPLETE} or {@code FAILED}
  * @param failure the error if it failed; empty otherwise
  * @param node the node that the desk talks to
+ * @param desks the nodes of the cluster that have a desk
  * @param attachment the kind of attachment to the node
  * @param total the number of earthquakes in the feed
  * @param events the number published, received and enriched
@@ -23,6 +24,7 @@ public record Summary(
         String state,
         String failure,
         String node,
+        List<String> desks,
         String attachment,
         int total,
         int events,
