@@ -3,6 +3,7 @@ package io.mpreg.bench.cluster;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
+import io.mpreg.bench.pubsub.TopicsAcrossNodes;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.rpc.CallsAcrossNodes;
 import io.mpreg.bench.server.Application;
@@ -28,6 +29,7 @@ public final class ClusterWorkload implements Workload {
     public ClusterWorkload(Path root) {
         servers = new Servers(root);
         parts.put("calls", new CallsAcrossNodes(root)::measure);
+        parts.put("topics", new TopicsAcrossNodes(root)::measure);
     }
 
     @Override

@@ -16,30 +16,41 @@ import java.util.concurrent.locks.LockSupport;
 /** A carrier through an MPREG node, with the Java client over WebSocket. */
 final class MpregCarrier implements Carrier {
 
-    private static final String TOPIC = "bench.orders.created";
-    private static final String PATTERN = "bench.*.created";
     private static final long PAUSE_NS = 20_000;
 
     private final List<RemoteMpregClient> clients = new ArrayList<>();
     private final RemoteMpregClient publisher;
     private final Publication publication;
 
-    /** Connects, with {@code each} subscriptions on each connection. */
-    MpregCarrier(String url, int bytes, int connections, int each, DeliveryCounts tally) {
+    /**
+     * Connects, with {@code each} subscriptions on each connection to the node {@code to}, for
+     * topics that begin with {@code root}.
+     */
+    MpregCarrier(
+            String from,
+            String to,
+            String root,
+            int bytes,
+            int connections,
+            int each,
+            DeliveryCounts tally) {
         for (int c = 0; c < connections; c++) {
-            RemoteMpregClient client = connect(url, "subscriber");
+            RemoteMpregClient client = connect(to, "subscriber");
             for (int s = 0; s < each; s++) {
                 int receiver = c * each + s;
                 client.topics()
                         .subscribe(
-                                SubscriptionSpec.of(PATTERN).onSlow(SlowConsumerPolicy.DROP_NEWEST),
+                                SubscriptionSpec.of(root + ".*.created")
+                                        .onSlow(SlowConsumerPolicy.DROP_NEWEST),
                                 Payload.class,
                                 message -> tally.received(receiver));
             }
         }
-        publisher = connect(url, "publisher");
+        publisher = connect(from, "publisher");
         // A text in JSON has two quotes around it.
-        publication = Publication.on(TOPIC).payload("x".repeat(Math.max(0, bytes - 2)));
+        publication =
+                Publication.on(root + ".orders.created")
+                        .payload("x".repeat(Math.max(0, bytes - 2)));
     }
 
     private RemoteMpregClient connect(String url, String application) {

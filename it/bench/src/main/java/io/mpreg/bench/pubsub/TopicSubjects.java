@@ -15,11 +15,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** The brokers of one measurement, each with a publisher and subscribers. */
 final class TopicSubjects implements AutoCloseable {
 
-    private static final int ARTEMIS_PORT = 15_618;
+    private static final int EMBEDDED_PORT = 15_618;
 
     private final Options options;
     private final Lines lines;
@@ -46,7 +47,15 @@ final class TopicSubjects implements AutoCloseable {
     }
 
     void mpreg(String url) throws Exception {
-        add("mpreg", Map.of(), tally -> new MpregCarrier(url, bytes, connections, each, tally));
+        mpreg("mpreg", url, url, "bench");
+    }
+
+    /** Adds MPREG with the publisher on one node and the subscribers on that or another. */
+    void mpreg(String name, String from, String to, String root) throws Exception {
+        add(
+                name,
+                Map.of(),
+                tally -> new MpregCarrier(from, to, root, bytes, connections, each, tally));
     }
 
     /** Adds NATS twice: with a minimal client and with its official Java client. */
@@ -86,16 +95,20 @@ final class TopicSubjects implements AutoCloseable {
     }
 
     void artemis(Path root) throws Exception {
-        Optional<TopicPeer> found =
-                options.measures("artemis") ? TopicPeer.artemis(root) : Optional.empty();
-        if (takesPart("artemis", found.isPresent(), "its jars cannot be fetched with Maven")) {
-            TopicPeer artemis = found.orElseThrow();
-            artemis.start(Servers.freePort(ARTEMIS_PORT));
-            open.push(artemis);
+        embedded("artemis", () -> TopicPeer.artemis(root));
+    }
+
+    /** Adds a broker that runs in this process. */
+    void embedded(String name, Callable<Optional<TopicPeer>> load) throws Exception {
+        Optional<TopicPeer> found = options.measures(name) ? load.call() : Optional.empty();
+        if (takesPart(name, found.isPresent(), "its jars cannot be fetched with Maven")) {
+            TopicPeer peer = found.orElseThrow();
+            peer.start(Servers.freePort(EMBEDDED_PORT));
+            open.push(peer);
             add(
-                    "artemis",
-                    artemis.settings(),
-                    tally -> artemis.carrier(bytes, connections, each, tally::received));
+                    name,
+                    peer.settings(),
+                    tally -> peer.carrier(bytes, connections, each, tally::received));
         }
     }
 

@@ -21,8 +21,8 @@ import org.apache.activemq.artemis.api.core.client.ServerLocator;
  */
 final class ArtemisCarrier implements Carrier {
 
-    private static final String TOPIC = "bench.orders.created";
-    private static final String PATTERN = "bench.*.created";
+    static final String TOPIC = "bench.orders.created";
+    static final String PATTERN = "bench.*.created";
     private static final int UNLIMITED = -1;
     private static final int ACKNOWLEDGEMENTS = 1 << 20;
 
@@ -32,16 +32,23 @@ final class ArtemisCarrier implements Carrier {
     private final ClientProducer producer;
     private final byte[] payload;
 
-    ArtemisCarrier(String url, int bytes, int connections, int each, IntConsumer received)
+    ArtemisCarrier(
+            String from,
+            String to,
+            String pattern,
+            int bytes,
+            int connections,
+            int each,
+            IntConsumer received)
             throws Exception {
         for (int c = 0; c < connections; c++) {
-            ClientSession subscriber = session(url);
+            ClientSession subscriber = session(to);
             for (int s = 0; s < each; s++) {
                 int receiver = c * each + s;
                 SimpleString queue = SimpleString.of("subscription-" + receiver);
                 subscriber.createQueue(
                         QueueConfiguration.of(queue)
-                                .setAddress(PATTERN)
+                                .setAddress(pattern)
                                 .setRoutingType(RoutingType.MULTICAST)
                                 .setDurable(false)
                                 .setTemporary(true));
@@ -51,7 +58,7 @@ final class ArtemisCarrier implements Carrier {
             }
             subscriber.start();
         }
-        session = session(url);
+        session = session(from);
         producer = session.createProducer(TOPIC);
         payload = new byte[bytes];
         java.util.Arrays.fill(payload, (byte) 'x');

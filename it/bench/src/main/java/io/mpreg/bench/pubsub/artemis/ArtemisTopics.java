@@ -33,7 +33,8 @@ public final class ArtemisTopics implements TopicPeer {
     @Override
     public Carrier carrier(int bytes, int connections, int each, IntConsumer received)
             throws Exception {
-        return new ArtemisCarrier(url, bytes, connections, each, received);
+        return new ArtemisCarrier(
+                url, url, ArtemisCarrier.PATTERN, bytes, connections, each, received);
     }
 
     @Override
