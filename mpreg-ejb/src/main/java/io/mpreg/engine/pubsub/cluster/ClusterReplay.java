@@ -8,6 +8,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,6 +28,9 @@ import java.util.concurrent.CompletableFuture;
 final class ClusterReplay {
     /** Added to the age asked for, to cover the time that the question takes. */
     private static final long MARGIN_MILLIS = 10_000;
+
+    /** The time after which a seam counts as lost with its connection. */
+    private static final Duration SEAM_TIME = Duration.ofSeconds(30);
 
     private final TopicPeers peers;
     private final BacklogPages pages;
@@ -59,6 +63,7 @@ final class ClusterReplay {
     /** Collects the messages once the interest is known everywhere, and starts the delivery. */
     CompletableFuture<Void> complete(CompletableFuture<Void> known, SubscriptionHandle handle) {
         long now = peers.clock.millis();
+        expireSeams(peers, members, id);
         List<RetainedMessage> local =
                 replay.retained().stream()
                         .map(entry -> RetainedMessage.of(entry, peers.self))
@@ -80,6 +85,15 @@ final class ClusterReplay {
                         fetched ->
                                 handle.open(
                                         replay.wanted(BacklogMerge.replay(local, fetched), now)));
+    }
+
+    /* Static, so that the timer does not keep the subscription. */
+    private static void expireSeams(TopicPeers peers, List<Member> members, long id) {
+        List<TopicPeer> asked = members.stream().map(peers::of).toList();
+        peers.shared
+                .platform
+                .timers()
+                .schedule(SEAM_TIME, () -> asked.forEach(peer -> peer.replaying.remove(id)));
     }
 
     private long age(List<RetainedMessage> local, long now) {

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * The frames of pub/sub between nodes. A body is a list of records, each with a type and a length.
- * Readers skip unknown records and the unknown end of a record, so a later version may add both.
+ * Readers skip unknown records and the unknown end of a record, so a later version may add both. A
+ * list of several records has an end mark.
  */
 public final class TopicFrames {
     /** A run of records that can be handled without waiting. */
