@@ -177,6 +177,7 @@ final class LocalQueues implements QueueClient {
                         : own(binding.queue());
         queue.bindings().bind(binding);
         queue.save();
+        shared.router.awaitAnnounced();
     }
 
     @Override

@@ -9,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The router's port to the other nodes of a cluster.
  *
- * <p><b>Threads.</b> Safe for use by any number of threads. Only {@link #explain} may block.
+ * <p><b>Threads.</b> Safe for use by any number of threads. Only {@link #explain} and {@link
+ * #awaitAnnounced} may block.
  */
 public interface ClusterRouting {
     /** Handles the registration of an interest of this node. */
@@ -29,4 +30,7 @@ public interface ClusterRouting {
 
     /** Implements {@link Router#commandsAwaitedElsewhere}. */
     boolean commandsAwaitedElsewhere();
+
+    /** Implements {@link Router#awaitAnnounced}. */
+    void awaitAnnounced();
 }

@@ -94,4 +94,7 @@ public interface Router {
     default boolean commandsAwaitedElsewhere() {
         return false;
     }
+
+    /** Waits for {@link #announced}. */
+    default void awaitAnnounced() {}
 }

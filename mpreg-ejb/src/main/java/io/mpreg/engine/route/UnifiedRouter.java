@@ -106,6 +106,14 @@ public final class UnifiedRouter implements Router {
     }
 
     @Override
+    public void awaitAnnounced() {
+        ClusterRouting others = cluster;
+        if (others != null) {
+            others.awaitAnnounced();
+        }
+    }
+
+    @Override
     public boolean commandsAwaitedElsewhere() {
         ClusterRouting others = cluster;
         return others != null && others.commandsAwaitedElsewhere();

@@ -187,6 +187,11 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         return CompletableFuture.allOf(waits.announced(), propagated());
     }
 
+    @Override
+    public void awaitAnnounced() {
+        peers.await(announced());
+    }
+
     private CompletableFuture<Void> propagated() {
         return peers.cluster.catalog().propagated();
     }

@@ -33,7 +33,6 @@ class ClusterGuaranteeTest extends ThreeNodes {
     private void bind(String node, String queue) {
         nodes.client(node).queues().create(QueueSpec.named(queue));
         nodes.client(node).queues().bind(QueueBinding.of(queue, "q"));
-        settle();
     }
 
     private long depth(String node, String queue) {

@@ -2,6 +2,12 @@ package io.mpreg.engine.pubsub.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RoutePolicy;
@@ -20,6 +26,10 @@ import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +104,19 @@ class ClusterReceiversTest extends ThreeNodes {
     @Test
     void aChangeOfMembersIsHeardOnce() {
         Heard heard = listen("a", "mpreg.gossip.membership.#");
-        nodes.stop("c");
+        UnifiedMessage event =
+                new UnifiedMessage(
+                        new Ulid(1, 2),
+                        TopicName.of("mpreg.gossip.membership.left.d"),
+                        MessageKind.CONTROL,
+                        Guarantee.FIRE_AND_FORGET,
+                        Priority.NORMAL,
+                        Payload.NULL,
+                        Headers.NONE,
+                        Provenance.local(MpregSystem.TRANSPORT, "lab"),
+                        0,
+                        UnifiedMessage.NO_DEADLINE);
+        Stream.of("a", "b", "c").forEach(node -> nodes.node(node).router().dispatch(event));
         settle();
         assertThat(heard.messages).hasSize(1);
     }
