@@ -7,8 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.session.spi.OperationActions;
@@ -20,6 +28,7 @@ import io.mpreg.wire.bin.QueueForm;
 import io.mpreg.wire.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +94,7 @@ ok rpc.register 'function':'secret.f'
         for (String op :
                 List.of(
                         "create",
+                        "configure",
                         "delete",
                         "purge",
                         "pause",
@@ -368,5 +378,36 @@ ok rpc.call 'commands':[{'name':'a','function':'mpreg.node'}]
                         "rule=r0, effect=deny",
                         "patterns=[secret.#], subjects=[everyone], except=[user:root]",
                         "queue.purge=administer");
+    }
+
+    @Test
+    void deferredOperationsNeedTheirActionsAndTransactionsHaveOwners() {
+        WirePeer ann = start(SECRET);
+        root().ok("queue.create", "'queue':'secret.q'");
+        root().ok("queue.bind", "'queue':'secret.q','patterns':['open.in']");
+        TransactionClient shop = node.application("shop").transactions();
+        DeferredOperations make = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        List<DeferredOperation> denied =
+                List.of(
+                        make.publish(Publication.on("secret.t")),
+                        make.send("secret.q", QueueMessage.of(1)),
+                        make.sendVia("secret.t", QueueMessage.of(1), SendStrategy.FANOUT_ALL),
+                        make.sendVia("open.in", QueueMessage.of(1), SendStrategy.FANOUT_ALL),
+                        make.invalidate("secret.r", DeferredOperation.Scope.TAG, "t"),
+                        make.call(RpcRequest.of(Command.of("a", "secret.f"))));
+        for (DeferredOperation operation : denied) {
+            assertThatThrownBy(
+                            () -> shop.prepare(make.nextId(), List.of(operation)), "%s", operation)
+                    .isInstanceOf(MpregAccessException.class);
+        }
+        assertThat(shop.deliver(denied).values())
+                .hasSameSizeAs(denied)
+                .hasOnlyElementsOfType(MpregAccessException.class);
+        Ulid id = make.nextId();
+        shop.prepare(id, List.of(make.send("q", QueueMessage.of(1))));
+        for (String op : List.of("get", "commit", "rollback")) {
+            ann.error(1403, "transaction." + op, "'transaction':'%s'", id);
+        }
+        root().ok("transaction.rollback", "'transaction':'%s'", id);
     }
 }
