@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -172,6 +173,25 @@ public final class Cluster implements AutoCloseable {
     public SendResult send(
             Member to, Lane lane, FrameType type, byte[] body, int offset, int length) {
         return links.send(to, lane, type, body, offset, length);
+    }
+
+    /**
+     * Lets the calls and results that arrive together leave together.
+     *
+     * @param receiving runs the handling of a batch of the lane {@code CALLS} on the calling thread
+     * @param flushing runs the flush after {@link #sendGathered}, at once or when the calling
+     *     thread has handled its input
+     */
+    public void gatherCalls(Executor receiving, Executor flushing) {
+        links.gatherCalls(receiving, flushing);
+    }
+
+    /**
+     * Sends a frame in the lane {@code CALLS}, at the latest when the calling thread has handled
+     * its input.
+     */
+    public SendResult sendGathered(Member to, FrameType type, byte[] body, int length) {
+        return links.sendGathered(to, type, body, length);
     }
 
     /** Runs a task once, on a worker, when a lane has room or its member has left. */

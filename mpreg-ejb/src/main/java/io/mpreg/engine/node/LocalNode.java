@@ -64,6 +64,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.memory(),
                         this::sessionClient);
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
+        systems.cluster()
+                .ifPresent(
+                        cluster ->
+                                cluster.gatherCalls(
+                                        sessions.gathering(Runnable::run),
+                                        sessions::flushGathered));
     }
 
     /**

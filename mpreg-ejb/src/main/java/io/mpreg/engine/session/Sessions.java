@@ -153,6 +153,11 @@ public final class Sessions implements AutoCloseable {
         return task -> executor.execute(() -> host.cork().during(task));
     }
 
+    /** Runs a flush now, or once when the calling thread stops gathering its output. */
+    public void flushGathered(Runnable flusher) {
+        host.cork().flush(flusher);
+    }
+
     /**
      * Closes the sessions of remote clients. In-process bridges stay open. Connections that delay
      * the shutdown close last, because the server then cuts the rest without a close frame.

@@ -12,8 +12,8 @@ import java.util.List;
  */
 public final class Cork {
 
-    /** The outboxes to which a thread has sent. */
-    private final Gatherer<List<Outbox>> held =
+    /** The flushes of the outboxes and links to which a thread has sent. */
+    private final Gatherer<List<Runnable>> held =
             new Gatherer<>(() -> new ArrayList<>(4), Cork::flushAll);
 
     /**
@@ -30,28 +30,33 @@ public final class Cork {
      * @return false if the outbox has no room for the message
      */
     public boolean offer(Outbox outbox, Outgoing message, boolean urgent) {
-        List<Outbox> mine = held.current();
+        List<Runnable> mine = held.current();
         if (mine == null) {
             return outbox.offer(message, urgent);
         }
         boolean taken = outbox.hold(message, urgent);
-        remember(mine, outbox);
+        remember(mine, outbox.flusher);
         return taken;
     }
 
     /** Flushes an outbox now, or at the end of the action that this thread runs. */
     public void flush(Outbox outbox) {
-        List<Outbox> mine = held.current();
+        flush(outbox.flusher);
+    }
+
+    /** Runs a flush now, or once at the end of the action that this thread runs. */
+    public void flush(Runnable flusher) {
+        List<Runnable> mine = held.current();
         if (mine == null) {
-            outbox.flush();
+            flusher.run();
         } else {
-            remember(mine, outbox);
+            remember(mine, flusher);
         }
     }
 
     /** Flushes this thread's held output now. */
     public void release() {
-        List<Outbox> mine = held.current();
+        List<Runnable> mine = held.current();
         if (mine != null) {
             flushAll(mine);
             mine.clear();
@@ -63,18 +68,18 @@ public final class Cork {
         return held.current() != null;
     }
 
-    private static void flushAll(List<Outbox> outboxes) {
-        for (int i = 0; i < outboxes.size(); i++) {
-            outboxes.get(i).flush();
+    private static void flushAll(List<Runnable> flushers) {
+        for (int i = 0; i < flushers.size(); i++) {
+            flushers.get(i).run();
         }
     }
 
-    private static void remember(List<Outbox> held, Outbox outbox) {
+    private static void remember(List<Runnable> held, Runnable flusher) {
         for (int i = held.size() - 1; i >= 0; i--) {
-            if (held.get(i) == outbox) {
+            if (held.get(i) == flusher) {
                 return;
             }
         }
-        held.add(outbox);
+        held.add(flusher);
     }
 }

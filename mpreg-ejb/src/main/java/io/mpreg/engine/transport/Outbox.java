@@ -27,6 +27,9 @@ public final class Outbox {
 
     private static final byte[] NOTHING = {};
 
+    /** One object for all flushes, so that {@link Cork} holds it once. */
+    final Runnable flusher = this::flush;
+
     private final Framing framing;
     private final Channel channel;
     private final TransportCounts counts;

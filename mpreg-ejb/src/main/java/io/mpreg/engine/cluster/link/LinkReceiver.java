@@ -1,6 +1,7 @@
 package io.mpreg.engine.cluster.link;
 
 import io.mpreg.engine.cluster.spi.FrameHandler;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.log.LogText;
 import java.io.ByteArrayOutputStream;
@@ -76,6 +77,10 @@ final class LinkReceiver {
             failed("a batch", e);
             interrupt();
         }
+    }
+
+    static boolean isOfLane(Lane lane, byte[] batch, int offset, int length) {
+        return length >= LinkBatch.HEADER && batch[offset + 2] == lane.ordinal();
     }
 
     /* Returns the lane. The header of a later version may be longer. */

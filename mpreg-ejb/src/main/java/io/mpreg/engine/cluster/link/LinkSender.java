@@ -29,6 +29,7 @@ final class LinkSender {
     private final AtomicInteger steps = new AtomicInteger();
 
     private final Runnable done = this::sent;
+    final Runnable flusher = this::flush;
     private int sequence;
     private int lastLane;
     private boolean sending;
@@ -45,23 +46,33 @@ final class LinkSender {
     }
 
     SendResult send(Lane lane, int type, byte[] body, int offset, int length) {
+        SendResult result = enqueue(lane, type, body, offset, length);
+        flush();
+        return result;
+    }
+
+    /** Adds a frame, which leaves with the next flush. */
+    synchronized SendResult enqueue(Lane lane, int type, byte[] body, int offset, int length) {
+        if (closed) {
+            return SendResult.NO_MEMBER;
+        }
+        LaneQueue queue = lanes[lane.ordinal()];
+        if (queue.isFull()) {
+            context.counter(LinkCounter.LANE_FULL).increment();
+            return SendResult.FULL;
+        }
+        queue.add(type, body, offset, length);
+        return SendResult.QUEUED;
+    }
+
+    private void flush() {
         synchronized (this) {
-            if (closed) {
-                return SendResult.NO_MEMBER;
-            }
-            LaneQueue queue = lanes[lane.ordinal()];
-            if (queue.isFull()) {
-                context.counter(LinkCounter.LANE_FULL).increment();
-                return SendResult.FULL;
-            }
-            queue.add(type, body, offset, length);
             if (sending) {
-                return SendResult.QUEUED;
+                return;
             }
             sending = true;
         }
         drain();
-        return SendResult.QUEUED;
     }
 
     void whenWritable(Lane lane, Runnable waiter) {

@@ -33,6 +33,8 @@ public final class MemberLinks {
     private final AtomicReferenceArray<@Nullable FrameHandler> handlers =
             new AtomicReferenceArray<>(256);
     private final AtomicInteger epochs = new AtomicInteger();
+    private volatile Executor receivingCalls = Runnable::run;
+    private volatile Executor flushingCalls = Runnable::run;
 
     private record Ends(LinkSender sender, LinkReceiver receiver) {}
 
@@ -100,6 +102,21 @@ public final class MemberLinks {
                 : link.sender.send(lane, type.code(), body, offset, length);
     }
 
+    public void gatherCalls(Executor receiving, Executor flushing) {
+        receivingCalls = receiving;
+        flushingCalls = flushing;
+    }
+
+    public SendResult sendGathered(Member to, FrameType type, byte[] body, int length) {
+        Ends link = links.get(to);
+        if (link == null) {
+            return SendResult.NO_MEMBER;
+        }
+        SendResult result = link.sender.enqueue(Lane.CALLS, type.code(), body, 0, length);
+        flushingCalls.execute(link.sender.flusher);
+        return result;
+    }
+
     /** Runs a task on a worker when a lane has room or its member has left. */
     public void whenWritable(Member to, Lane lane, Runnable task) {
         Ends link = links.get(to);
@@ -114,6 +131,8 @@ public final class MemberLinks {
         Ends link = links.get(from);
         if (link == null) {
             context.counter(LinkCounter.FROM_NON_MEMBERS).increment();
+        } else if (LinkReceiver.isOfLane(Lane.CALLS, bytes, offset, length)) {
+            receivingCalls.execute(() -> link.receiver.receive(bytes, offset, length));
         } else {
             link.receiver.receive(bytes, offset, length);
         }

@@ -62,7 +62,7 @@ final class CallSender {
 
     /** Sends a frame unless the lane is full. */
     SendResult trySend(Member to, FrameType type, BinaryWriter body) {
-        return cluster.send(to, Lane.CALLS, type, body.array(), 0, body.size());
+        return cluster.sendGathered(to, type, body.array(), body.size());
     }
 
     /** Removes a waiting frame; returns false if it may have been sent. */

@@ -74,7 +74,7 @@ public final class FunctionCatalog {
      * Registers a provider of this node and tells the others.
      *
      * @param standingChanged runs on a worker when the provider is suspended or reinstated
-     * @throws MpregException as {@link Providers#add}, for the providers of any node
+     * @throws io.mpreg.api.MpregException as {@link Providers#add}, for the providers of any node
      */
     public synchronized void add(Provider provider, Permissions by, Runnable standingChanged) {
         FunctionOffer offer = provider.offer();

@@ -260,4 +260,33 @@ class RemoteCallTest extends ClusterFixture {
         assertThat(outcome(answered)).isEqualTo("hi");
         assertThat(outcome(dropped)).isEqualTo("MPREG-1006");
     }
+
+    @Test
+    void callsThatArriveInOneFrameTravelTogether() {
+        List<byte[]> frames = new ArrayList<>();
+        nodes.node("b")
+                .connect("provider", frames::add)
+                .accept(Json.write(Map.of("op", "rpc.register", "id", "1", "function", "f")));
+        pass(20);
+        frames.clear();
+        List<?> commands = List.of(Map.of("name", "x", "function", "f"));
+        nodes.node("a")
+                .connect("caller", frame -> {})
+                .accept(
+                        Json.write(
+                                IntStream.range(0, 10)
+                                        .mapToObj(
+                                                i ->
+                                                        Map.of(
+                                                                "op",
+                                                                "rpc.call",
+                                                                "id",
+                                                                "c" + i,
+                                                                "commands",
+                                                                commands))
+                                        .toList()));
+        pass(20);
+        assertThat(frames).hasSize(1);
+        assertThat((List<?>) Json.parse(frames.get(0))).hasSize(10);
+    }
 }
