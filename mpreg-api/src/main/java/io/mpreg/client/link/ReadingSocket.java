@@ -28,15 +28,15 @@ import javax.net.ssl.SSLSocket;
  * A blocking WebSocket client, with or without TLS, for a peer that mostly listens. Nodes of a
  * cluster read each other through it; it is no API for applications.
  *
- * <p><b>Threads.</b> One thread connects, writes and reads. {@link #close} may be called by any
- * thread, and never blocks.
+ * <p><b>Threads.</b> One thread connects and reads; any may write afterwards. {@link #close} may be
+ * called by any thread, and never blocks.
  */
 public final class ReadingSocket implements AutoCloseable {
     private final SocketChannel channel;
     private final FrameMasker masker = new FrameMasker();
     private final Input input = new Input();
     private final FrameReader reader = new FrameReader(input);
-    private Socket socket;
+    private volatile Socket socket;
     private Receiver receiver = (array, from, to) -> {};
 
     /** The receiver of binary messages. */
@@ -94,7 +94,7 @@ public final class ReadingSocket implements AutoCloseable {
         write(Opcode.BINARY, message);
     }
 
-    private void write(int opcode, byte[] payload) throws IOException {
+    private synchronized void write(int opcode, byte[] payload) throws IOException {
         byte[] array = new byte[FrameHead.MAX_BYTES + payload.length];
         System.arraycopy(payload, 0, array, FrameHead.MAX_BYTES, payload.length);
         ByteBuffer frame = masker.encode(opcode, array, payload.length);

@@ -7,6 +7,7 @@ import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -57,6 +59,7 @@ final class FabricNodes implements AutoCloseable {
 
     // These apply to the nodes that start next.
     ServerSocketFactory sockets = ServerSocketFactory.getDefault();
+    BiConsumer<Node, Platform> engine = (node, platform) -> node.fabric.group().start(node);
     Clock clock = Clock.system();
     volatile Object dataSource = "not bound yet";
 
@@ -110,7 +113,7 @@ final class FabricNodes implements AutoCloseable {
                                     new Dialler(),
                                     name -> dataSource));
             nodes.add(node);
-            node.fabric.group().start(node);
+            engine.accept(node, platform.platform());
             endpoint.serve(node.fabric);
             return node;
         } catch (RuntimeException e) {

@@ -89,12 +89,18 @@ public final class ServerCommand {
                             member.folder(),
                             own,
                             nodes == 1 ? settings : member.settings(),
-                            member.applications()));
+                            specs.isEmpty()
+                                    ? Set.of(
+                                            Application.MPREG,
+                                            Application.SAMPLE,
+                                            Application.ORDERS)
+                                    : member.applications()));
         }
         for (RunningNode node : servers.startCluster(specs)) {
             System.out.println(node.line());
             System.err.println("the earthquake desk: " + node.spec().http() + "/desk/");
         }
+        System.err.println("the order desk: " + specs.get(0).http() + "/orders/");
         System.err.println("stop with: it/bench/server stop");
     }
 

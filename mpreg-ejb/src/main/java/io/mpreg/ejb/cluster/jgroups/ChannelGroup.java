@@ -209,11 +209,12 @@ public final class ChannelGroup implements Group {
                                                                             new MemberAddress(
                                                                                     member))
                                                             == 0));
+
+            mesh.goodbye();
+            await(LINGER, mesh::hasLeft);
+            mesh.close();
             on.channel().close();
             on.unicast().releaseDeparted();
-            mesh.goodbye();
-            await(LINGER, () -> mesh.linked().isEmpty());
-            mesh.close();
         }
         membership.shutdownNow();
         views.shutdown();

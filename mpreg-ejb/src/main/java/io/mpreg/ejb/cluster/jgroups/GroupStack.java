@@ -38,6 +38,8 @@ record GroupStack(
                         .logViewWarnings(false)
                         .logCollectMessages(false)
                         .useDeltaViews(false)
+                        // The mesh has said goodbye before the channel closes.
+                        .setLeaveTimeout(1)
                         .setJoinTimeout(1_000)
                         .setMaxJoinAttempts(4)
                         .setViewAckCollectionTimeout(1_000)

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A connection that another node has dialled. This node only writes to it: nothing that arrives
- * after the handshake is looked at.
+ * A connection that another node has dialled. This node only writes to it: after the handshake it
+ * reads nothing but a goodbye.
  *
  * <p><b>Threads.</b> Frames arrive one at a time; everything else is safe for any thread.
  */
@@ -23,6 +23,7 @@ final class AcceptedLink implements FrameReceiver {
     private final LinkWriter writer;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean answered;
+    private volatile Runnable onGoodbye = () -> {};
 
     /** The decision about a proven peer. */
     interface Admission {
@@ -46,6 +47,10 @@ final class AcceptedLink implements FrameReceiver {
         return writer;
     }
 
+    void onGoodbye(Runnable action) {
+        onGoodbye = action;
+    }
+
     boolean isOpen() {
         return !closed.get();
     }
@@ -53,6 +58,9 @@ final class AcceptedLink implements FrameReceiver {
     @Override
     public void frame(byte[] frame) {
         if (answered || closed.get()) {
+            if (frame.length > 0 && frame[0] == MeshFrames.GOODBYE) {
+                onGoodbye.run();
+            }
             return;
         }
         try {

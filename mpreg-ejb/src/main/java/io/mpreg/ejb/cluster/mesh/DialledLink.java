@@ -146,6 +146,20 @@ final class DialledLink {
         Objects.requireNonNull(socket).write(frame);
     }
 
+    /** Says goodbye against the usual direction, on another thread. */
+    void goodbye() {
+        context.threads()
+                .execute(
+                        () -> {
+                            try {
+                                Objects.requireNonNull(socket)
+                                        .write(new byte[] {MeshFrames.GOODBYE});
+                            } catch (IOException e) {
+                                close();
+                            }
+                        });
+    }
+
     boolean isOpen() {
         return !closed;
     }

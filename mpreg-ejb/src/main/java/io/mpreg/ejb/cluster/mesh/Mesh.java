@@ -46,6 +46,7 @@ public final class Mesh {
     private final PeerTable peers;
     private final AddressBook book;
     private final MeshDialler dialler;
+    private final Inbound inbound = new Inbound();
     private final AtomicLong ticks = new AtomicLong();
 
     /**
@@ -75,7 +76,7 @@ public final class Mesh {
         log = new MeshLog(context.platform().clock(), context.failureTimeout());
         peers = new PeerTable(context.self());
         book = new AddressBook(context.platform().clock(), context.self());
-        dialler = new MeshDialler(context, log, peers, book, sources, new Inbound());
+        dialler = new MeshDialler(context, log, peers, book, sources, inbound);
     }
 
     /** Starts to dial and to accept, or resumes after a {@link #goodbye}. */
@@ -120,6 +121,7 @@ public final class Mesh {
         }
         boolean carries = proven.dialled().equals(context.self().url().toString());
         if (carries) {
+            link.onGoodbye(() -> inbound.goodbye(peer));
             synchronized (handshakes) {
                 handshakes.remove(link);
                 peer.attach(link);
@@ -131,10 +133,13 @@ public final class Mesh {
         }
     }
 
-    /** Sends a frame that begins with {@link MeshFrames#MESSAGE}, without blocking. */
+    /**
+     * Sends a frame that begins with {@link MeshFrames#MESSAGE}, without blocking. A peer that this
+     * node cannot hear gets none, so that both sides exclude each other.
+     */
     public void send(Member to, byte[] frame) {
         MeshPeer peer = peers.find(to);
-        if (peer == null || !peer.send(frame)) {
+        if (peer == null || !peer.wasReached() || !peer.send(frame)) {
             context.counters().drop();
         }
     }
@@ -217,7 +222,12 @@ public final class Mesh {
             active = false;
             handshakes.keySet().forEach(AcceptedLink::close);
         }
-        peers.all().forEach(peer -> peer.send(new byte[] {MeshFrames.GOODBYE}));
+        peers.all().forEach(MeshPeer::goodbye);
+    }
+
+    /** Returns whether all peers have acted on the {@link #goodbye}. */
+    public boolean hasLeft() {
+        return peers.all().stream().noneMatch(MeshPeer::canRead);
     }
 
     /** Closes the links that are left after a {@link #goodbye}, and leaves the registries. */

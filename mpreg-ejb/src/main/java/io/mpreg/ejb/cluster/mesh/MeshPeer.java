@@ -74,6 +74,17 @@ final class MeshPeer {
         }
     }
 
+    /**
+     * Says goodbye after the waiting frames. A stopping WildFly has closed the accepted link by
+     * then, so the dialled one serves too.
+     */
+    void goodbye() {
+        DialledLink reading = inbound;
+        if (reading != null && !(isLinked() && send(new byte[] {MeshFrames.GOODBYE}))) {
+            reading.goodbye();
+        }
+    }
+
     void heard() {
         silentTicks.lazySet(0);
     }
