@@ -100,9 +100,9 @@
                   <env key="JAVA_OPTS" value="-Xmx256m -Djboss.server.base.dir=${base} -Dtokens.store=${keys}/tokens.p12"/>
                   <arg value="--file=${project.basedir}/../../liberty-config/src/main/wildfly/secured.cli"/>
                 </exec>
-                <!-- Users ann and bob, whose passwords are ann-secret and bob-secret; the digests are those of WildFly's add-user script. -->
-                <echo file="${base}/configuration/application-users.properties">ann=29fa363c6f361fe427800d309a4d66f0${line.separator}bob=8953c07c6fdccfba5a772611b245eb31${line.separator}</echo>
-                <echo file="${base}/configuration/application-roles.properties">ann=mpreg-admin${line.separator}</echo>
+                <!-- Users ann, bob and cleo, whose passwords are NAME-secret; the digests are those of WildFly's add-user script. -->
+                <echo file="${base}/configuration/application-users.properties">ann=29fa363c6f361fe427800d309a4d66f0${line.separator}bob=8953c07c6fdccfba5a772611b245eb31${line.separator}cleo=bbeb2d00ab831de33910d8300e64247a${line.separator}</echo>
+                <echo file="${base}/configuration/application-roles.properties">ann=mpreg-admin${line.separator}cleo=clerk${line.separator}</echo>
                 <copy file="${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar" tofile="${module}/mpreg-api.jar" overwrite="true"/>
                 <copy file="${project.basedir}/../../liberty-config/src/main/wildfly/module.xml" tofile="${module}/module.xml" overwrite="true"/>
               </target>

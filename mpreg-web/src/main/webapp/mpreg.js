@@ -14,6 +14,8 @@
 
 const SUBPROTOCOL = "mpreg.v1.json";
 const UNAVAILABLE = "MPREG-1503";
+const NOT_AUTHENTICATED = "MPREG-1401";
+const FORBIDDEN = "MPREG-1403";
 const TIMED_OUT = "MPREG-1408";
 const TOO_LARGE = "MPREG-1413";
 /** The size up to which requests are batched in one frame, in characters. */
@@ -98,6 +100,8 @@ export function correlated(correlationId, action) {
  * @property {string} command
  * @property {string} requestId
  * @property {string} idempotencyKey
+ * @property {string} [principal] the authenticated caller
+ * @property {string[]} [roles] the caller's roles
  * @property {number} deadlineMs the remaining time on arrival
  * @property {AbortSignal} signal aborted when the caller gives up
  * @property {(percent: number, step?: string) => Promise<any>} progress reports progress
@@ -152,16 +156,37 @@ export async function connect(url, options = {}) {
 
 /**
  * Fetches a ticket for the user of this page from the node that served this module. Pass this function as
- * option `ticket`.
+ * option `ticket`, or `() => ticket({ token })` with the current token.
  *
+ * @param {{token?: string}} [options] a bearer token, in place of the browser's own credentials
  * @returns {Promise<string>}
  */
-export async function ticket() {
-  const answer = await fetch(new URL("api/ticket", import.meta.url), { method: "POST" });
-  if (!answer.ok) {
-    throw new MpregError("MPREG-1401", `no ticket: HTTP ${answer.status}`);
+export async function ticket({ token } = {}) {
+  const shown = token ? { credentials: "omit", headers: { Authorization: `Bearer ${token}` } } : { credentials: "include" };
+  const answer = await fetch(new URL("api/ticket", import.meta.url), { method: "POST", ...shown });
+  const body = await answer.json().catch(() => ({}));
+  if (!answer.ok || !body.ticket) {
+    const code = body.code ?? (answer.status >= 500 ? UNAVAILABLE : NOT_AUTHENTICATED);
+    const cause = body.message ?? answer.headers.get("mpreg-refusal") ?? `HTTP ${answer.status}`;
+    throw new MpregError(code, `no ticket: ${cause}`);
   }
-  return (await answer.json()).ticket;
+  return body.ticket;
+}
+
+/* Asks a node why it refuses this page, because browsers hide the answer to a handshake. Null if it gives no reason. */
+async function refusalOf(node) {
+  try {
+    const url = new URL("access", new URL(node, globalThis.location?.href));
+    url.protocol = url.protocol.replace("ws", "http");
+    const { code, message } = await (await fetch(url, { credentials: "omit", signal: AbortSignal.timeout(5_000) })).json();
+    return isRefusal({ code }) ? new MpregError(code, message) : null;
+  } catch {
+    return null;
+  }
+}
+
+function isRefusal(failure) {
+  return failure?.code === NOT_AUTHENTICATED || failure?.code === FORBIDDEN;
 }
 
 /* Runs an action after a delay of any length, even infinite. Returns a function that cancels it. */
@@ -194,6 +219,8 @@ export class Mpreg {
   #state = "connecting";
   #ids = 0;
   #attempts = 0;
+  /** Consecutive handshakes that the node has refused. */
+  #refusals = 0;
   #missed = 0;
   #heard = false;
   #retry = () => {};
@@ -746,8 +773,35 @@ export class Mpreg {
       .catch((failure) => {
         this.#lastFailure = `no ticket: ${failure.message}`;
         console.warn(`MPREG: no ticket for ${this.#url}: ${failure.message}`);
+        if (isRefusal(failure)) {
+          this.#denied(failure);
+        } else {
+          // A browser reports an origin that is not allowed as a failure of the network.
+          refusalOf(this.#url).then((refusal) => refusal?.code === FORBIDDEN && this.#denied(refusal));
+        }
         this.#reconnectLater();
       });
+  }
+
+  /* Fails the waiting requests at once, because waiting cannot help. The client still connects again. */
+  #denied(refusal) {
+    if (this.#state !== "connecting") {
+      return;
+    }
+    this.#lastFailure = refusal.message;
+    for (const request of [...this.#requests.values()].filter((request) => !request.sent)) {
+      this.#settle(request);
+      request.reject(refusal);
+    }
+  }
+
+  /* A node that has just started would have accepted the handshake, so only a repeated refusal counts. */
+  async #explainHandshake() {
+    const refusal = await refusalOf(this.#url);
+    this.#refusals = refusal ? this.#refusals + 1 : 0;
+    if (this.#refusals > 1) {
+      this.#denied(refusal);
+    }
   }
 
   #connect(url) {
@@ -759,10 +813,27 @@ export class Mpreg {
       throw new MpregError(UNAVAILABLE, `cannot connect to ${this.#url}: ${failure.message}`);
     }
     this.#socket = socket;
-    socket.onopen = () => this.#opened(socket);
+    let wasOpen = false;
+    socket.onopen = () => {
+      wasOpen = true;
+      this.#refusals = 0;
+      this.#opened(socket);
+    };
     socket.onmessage = (event) => this.#received(socket, event.data);
-    socket.onerror = () => {};
-    socket.onclose = (event) => this.#lost(socket, event.code, event.reason);
+    const closed = ({ code, reason }) => {
+      if (this.#socket !== socket) {
+        return;
+      }
+      this.#lost(socket, code, reason);
+      if (code === 1008 && reason.startsWith("origin ")) {
+        this.#denied(new MpregError(FORBIDDEN, reason));
+      } else if (!wasOpen) {
+        this.#explainHandshake();
+      }
+    };
+    // Node.js may report a failed handshake as an error only.
+    socket.onerror = () => wasOpen || closed({ code: 1006, reason: "" });
+    socket.onclose = closed;
   }
 
   async #opened(socket) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
-import { connect, correlated, MpregError } from "./mpreg.mjs";
+import { afterEach, beforeEach, test } from "node:test";
+import { connect, correlated, MpregError, ticket } from "./mpreg.mjs";
 
 const tick = () => new Promise((resolve) => setTimeout(resolve, 5));
 
@@ -10,6 +10,10 @@ afterEach(() => {
   while (open.length > 0) {
     open.pop().close();
   }
+});
+
+beforeEach(() => {
+  globalThis.fetch = () => Promise.reject(new TypeError("no network"));
 });
 
 /** A node with scripted replies. */
@@ -544,4 +548,35 @@ test("ends a consumer whose queue is gone after a reconnect, and all consumers o
   mpreg.close();
   assert.equal((await Promise.race([gone.ended, tick()]))?.code, "MPREG-1404");
   assert.equal(await Promise.race([kept.ended, tick()]), null);
+});
+
+test("asks the node for the cause of a refused handshake", async () => {
+  const it = node();
+  it.refuse = true;
+  globalThis.fetch = async (url) => {
+    assert.equal(url.href, "http://node/mpreg/access");
+    return Response.json({ code: "MPREG-1401", message: "the node is secured" });
+  };
+  await assert.rejects(it.connect(), { code: "MPREG-1401", message: /the node is secured/ });
+});
+
+test("reports a refused origin", async () => {
+  const it = node({ hello: (_frame, socket) => socket.end(1008, "origin 'x' may not connect") });
+  await assert.rejects(it.connect(), { code: "MPREG-1403", message: /origin 'x'/ });
+});
+
+test("connects with a fresh token when one expires, and reports a refused one", async () => {
+  let token = "first";
+  globalThis.fetch = async (_url, { headers }) =>
+    token === "stale"
+      ? new Response("", { status: 401, headers: { "mpreg-refusal": "the token expired" } })
+      : Response.json({ ticket: headers.Authorization.split(" ")[1] });
+  const it = node();
+  const mpreg = await it.connect({ ticket: () => ticket({ token }) });
+  token = "stale";
+  it.last().end(1008, "MPREG-1401: the token has expired");
+  await assert.rejects(mpreg.publish("a"), { code: "MPREG-1401", message: /the token expired/ });
+  token = "second";
+  await mpreg.publish("a");
+  assert.match(it.last().url, /ticket=second$/);
 });

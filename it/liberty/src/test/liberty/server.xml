@@ -36,6 +36,10 @@
   <basicRegistry id="users" realm="mpreg">
     <user name="ann" password="ann-secret"/>
     <user name="bob" password="bob-secret"/>
+    <user name="cleo" password="cleo-secret"/>
+    <group name="clerk">
+      <member name="cleo"/>
+    </group>
     <group name="mpreg-admin">
       <member name="ann"/>
     </group>

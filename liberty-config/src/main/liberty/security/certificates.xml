@@ -9,7 +9,12 @@
   <variable name="tls.clients" defaultValue="${server.config.dir}/clients.p12"/>
   <variable name="tls.clients-password" defaultValue=""/>
 
-  <keyStore id="clients" location="${tls.clients}" password="${tls.clients-password}" type="PKCS12"/>
-  <ssl id="defaultSSLConfig" keyStoreRef="defaultKeyStore" trustStoreRef="clients" clientAuthenticationSupported="true"/>
-  <webAppSecurity overrideHttpAuthMethod="CLIENT_CERT" allowFailOverToBasicAuth="true"/>
+  <keyStore id="clients" location="${tls.clients}" password="${tls.clients-password}" type="PKCS12"
+            updateTrigger="polled" pollingRate="10s"/>
+  <!-- For incoming connections only: outgoing ones keep the server's trust store. -->
+  <ssl id="clients" keyStoreRef="defaultKeyStore" trustStoreRef="clients" clientAuthenticationSupported="true"/>
+  <sslOptions id="defaultSSLOptions" sslRef="clients"/>
+
+  <!-- MPREG asks the user registry for the owner of a certificate. Other applications keep their login methods. -->
+  <variable name="mpreg.transport.certificates" defaultValue="true"/>
 </server>

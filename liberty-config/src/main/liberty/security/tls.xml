@@ -10,5 +10,6 @@
   <!-- Put the password in the server's variables/tls.key-store-password, or give it encrypted as {aes}... -->
   <variable name="tls.key-store-password" defaultValue=""/>
 
-  <keyStore id="defaultKeyStore" location="${tls.key-store}" password="${tls.key-store-password}" type="PKCS12"/>
+  <keyStore id="defaultKeyStore" location="${tls.key-store}" password="${tls.key-store-password}" type="PKCS12"
+            updateTrigger="polled" pollingRate="10s"/>
 </server>

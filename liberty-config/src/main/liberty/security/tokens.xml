@@ -12,10 +12,13 @@
   <variable name="tokens.store" defaultValue="${server.config.dir}/tokens.p12"/>
   <variable name="tokens.store-password" defaultValue=""/>
 
-  <keyStore id="tokens" location="${tokens.store}" password="${tokens.store-password}" type="PKCS12"/>
+  <keyStore id="tokens" location="${tokens.store}" password="${tokens.store-password}" type="PKCS12"
+            updateTrigger="polled" pollingRate="10s"/>
   <ssl id="tokens" keyStoreRef="defaultKeyStore" trustStoreRef="tokens"/>
   <mpJwt id="tokens" issuer="${tokens.issuer}" audiences="${tokens.audience}" keyName="issuer" sslRef="tokens">
+    <!-- Tokens count for MPREG only. -->
     <authFilter>
+      <requestUrl id="mpreg" urlPattern="/mpreg/" matchType="contains"/>
       <requestHeader id="bearer" name="Authorization" value="Bearer" matchType="contains"/>
     </authFilter>
   </mpJwt>

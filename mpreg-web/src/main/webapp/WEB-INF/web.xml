@@ -15,6 +15,17 @@
     <url-pattern>/ws</url-pattern>
   </filter-mapping>
 
+  <filter>
+    <filter-name>cross-origin</filter-name>
+    <filter-class>io.mpreg.web.endpoint.CrossOriginFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>cross-origin</filter-name>
+    <url-pattern>/mpreg.js</url-pattern>
+    <url-pattern>/api/ticket</url-pattern>
+  </filter-mapping>
+
   <!-- No security constraints: the filter reads from the configuration whether users must authenticate. -->
   <filter>
     <filter-name>authentication</filter-name>
@@ -54,6 +65,15 @@
   <servlet-mapping>
     <servlet-name>ticket</servlet-name>
     <url-pattern>/api/ticket</url-pattern>
+  </servlet-mapping>
+
+  <servlet>
+    <servlet-name>access</servlet-name>
+    <servlet-class>io.mpreg.web.endpoint.AccessServlet</servlet-class>
+  </servlet>
+  <servlet-mapping>
+    <servlet-name>access</servlet-name>
+    <url-pattern>/access</url-pattern>
   </servlet-mapping>
 
   <servlet>

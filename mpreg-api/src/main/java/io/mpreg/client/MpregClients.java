@@ -2,6 +2,7 @@ package io.mpreg.client;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.link.BridgeConnector;
 import io.mpreg.client.link.WebSocketConnector;
@@ -56,8 +57,14 @@ public final class MpregClients {
      */
     public static RemoteMpregClient bridge(
             String application, ApplicationCodec codec, ClientThreads threads) {
+        return bridge(application, Identity.NONE, codec, threads);
+    }
+
+    /** Creates a bridged client that acts as a user. */
+    public static RemoteMpregClient bridge(
+            String application, Identity identity, ApplicationCodec codec, ClientThreads threads) {
         return new ProtocolClient(
-                        new BridgeConnector(application),
+                        new BridgeConnector(application, identity),
                         ClientSettings.of(application),
                         threads,
                         codec)

@@ -182,6 +182,11 @@ final class ProtocolClient implements RemoteMpregClient {
     }
 
     @Override
+    public int openRequests() {
+        return connection.openRequests();
+    }
+
+    @Override
     public ConnectionState state() {
         return connection.state();
     }

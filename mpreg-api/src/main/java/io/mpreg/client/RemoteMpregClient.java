@@ -26,4 +26,9 @@ public interface RemoteMpregClient extends MpregClient, AutoCloseable {
     /** Closes the connection, ends all its registrations, and stops all threads. */
     @Override
     void close();
+
+    /** Returns the number of requests that wait for their reply. */
+    default int openRequests() {
+        return 0;
+    }
 }

@@ -36,7 +36,11 @@ public record RemoteOptions(
         int packFrom) {
 
     public RemoteOptions {
-        urls = List.copyOf(urls);
+        credentials =
+                Objects.requireNonNull(credentials, "credentials").isPresent()
+                        ? credentials
+                        : UrlCredentials.of(urls);
+        urls = urls.stream().map(url -> uri(UrlCredentials.removedFrom(url.toString()))).toList();
         if (urls.isEmpty()) {
             throw MpregRequestException.field("urls", "at least one must be given");
         }
@@ -44,15 +48,21 @@ public record RemoteOptions(
             if (!"ws".equalsIgnoreCase(url.getScheme())
                     && !"wss".equalsIgnoreCase(url.getScheme())) {
                 throw MpregRequestException.field(
-                        "urls", "'" + url + "' must begin with ws:// or wss://");
+                        "urls",
+                        "'"
+                                + UrlCredentials.masked(url.toString())
+                                + "' must begin with ws:// or wss://");
             }
             if (Address.of(url).isEmpty()) {
                 throw MpregRequestException.field(
-                        "urls", "'" + url + "' has no host and port, as ws://HOST:PORT/mpreg/ws");
+                        "urls",
+                        "'"
+                                + UrlCredentials.masked(url.toString())
+                                + "' has no host and port, as ws://HOST:PORT/mpreg/ws");
             }
         }
         Objects.requireNonNull(application, "application");
-        Objects.requireNonNull(credentials, "credentials");
+
         Objects.requireNonNull(tls, "tls");
         Objects.requireNonNull(timeout, "timeout");
         Objects.requireNonNull(patience, "patience");
@@ -79,7 +89,8 @@ public record RemoteOptions(
         try {
             return URI.create(text);
         } catch (IllegalArgumentException e) {
-            throw MpregRequestException.field("urls", "'" + text + "' is not a URL");
+            throw MpregRequestException.field(
+                    "urls", "'" + UrlCredentials.masked(text) + "' is not a URL");
         }
     }
 

@@ -82,6 +82,8 @@ class ApiRulesTest {
                                             "javax.naming..",
                                             "javax.sql..",
                                             "jakarta.transaction..",
+                                            "javax.security.auth..",
+                                            "jakarta.annotation.security..",
                                             "io.mpreg..",
                                             "jakarta.inject..",
                                             "jakarta.enterprise..",

@@ -11,6 +11,7 @@ import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.health.NodeVitals;
 import io.mpreg.ejb.session.EndpointWatch;
+import io.mpreg.ejb.session.ExposureCheck;
 import io.mpreg.ejb.session.SessionAcceptor;
 import io.mpreg.ejb.session.TicketIssuer;
 import io.mpreg.ejb.session.User;
@@ -19,6 +20,7 @@ import io.mpreg.ejb.storage.StorageInUseException;
 import io.mpreg.ejb.storage.StorageOpening;
 import io.mpreg.ejb.storage.StorageProbe;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Tickets;
 import io.mpreg.engine.node.LocalNode;
 import jakarta.annotation.PostConstruct;
@@ -34,6 +36,7 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.lang.management.ManagementFactory;
 import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;
@@ -89,7 +92,8 @@ public class NodeBean {
             running.started(node);
             vitals.begin(new LocalVitals(node, configuration.node().data(), probe));
             office.open(tickets(configuration, node, platform));
-            door.open(node.sessions(), configuration.socket());
+            AccessSettings access = configuration.node().gate().access();
+            door.open(node.sessions(), configuration.socket(), access, node.gate().denials());
             watch =
                     EndpointWatch.of(
                             node.sessions(),
@@ -99,11 +103,16 @@ public class NodeBean {
             bridge = BridgePublication.publish(node);
             LOG.log(
                     Level.INFO,
-                    "node {0} of cluster {1} runs MPREG {2}; its data are in {3}",
+                    "node {0} of cluster {1} runs MPREG {2}; its data are in {3}; {4}",
                     node.info().node(),
                     node.info().cluster(),
                     node.info().version(),
-                    configuration.node().data());
+                    configuration.node().data(),
+                    access.summary());
+            if (!configuration.socket().secured()) {
+                new ExposureCheck(ManagementFactory.getPlatformMBeanServer(), platform.platform())
+                        .start();
+            }
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "MPREG does not start: {0}", String.valueOf(e));
             stop();
@@ -192,6 +201,7 @@ public class NodeBean {
                             "transport.tickets." + fate.name().toLowerCase(Locale.ROOT),
                             () -> tickets.counted(fate));
         }
+        node.sessions().onUserEnded(tickets::revoke);
         return tickets;
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
@@ -106,7 +107,12 @@ public class MpregExtension implements Extension {
                 method,
                 observer instanceof ProcessSyntheticObserverMethod<?, ?>
                         ? method.getBeanClass().getName()
-                        : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember()));
+                        : DefinitionErrors.name(observer.getAnnotatedMethod().getJavaMember()),
+                observer instanceof ProcessSyntheticObserverMethod<?, ?>
+                        ? MethodGuard.NONE
+                        : MethodGuard.of(
+                                observer.getAnnotatedMethod(),
+                                observer.getAnnotatedMethod().getDeclaringType()));
     }
 
     void beans(@Observes AfterBeanDiscovery discovery) {

@@ -62,10 +62,10 @@ final class BridgeBean implements DynamicMBean {
         }
         @SuppressWarnings("unchecked") // fixed by the contract of the operation
         Consumer<byte[]> frames = (Consumer<byte[]>) inbound;
-        Identity identity =
-                arguments.length == 2
-                        ? Identity.NONE
-                        : new Identity((String) arguments[2], Set.of((String[]) arguments[3]));
+        if (arguments.length == 2) {
+            return node.connect(application, frames);
+        }
+        Identity identity = new Identity((String) arguments[2], Set.of((String[]) arguments[3]));
         return node.as(identity).connect(application, frames);
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.client.connection;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.spi.RefusedStage;
@@ -76,6 +77,10 @@ public final class Connection implements AutoCloseable {
 
     public ConnectionState state() {
         return state;
+    }
+
+    public int openRequests() {
+        return pending.all().size();
     }
 
     public NodeInfo node() {
@@ -267,6 +272,7 @@ public final class Connection implements AutoCloseable {
                 (link, failure) -> {
                     if (failure != null) {
                         MpregException why = ClientFailures.unwrapped(failure);
+                        logIfNew(why);
                         attempt.closed(String.valueOf(why.getMessage()));
                         lastFailure = why;
                         refused(why);
@@ -274,6 +280,13 @@ public final class Connection implements AutoCloseable {
                         attempt.opened(link);
                     }
                 });
+    }
+
+    /** Logs a refusal, which a client that only listens would not notice otherwise. */
+    private void logIfNew(MpregException why) {
+        if (why instanceof MpregAccessException && why.code() != lastFailure.code()) {
+            LOG.log(System.Logger.Level.WARNING, "{0}", why.toString());
+        }
     }
 
     /** Fails waiting requests at once if waiting cannot help, as with wrong credentials. */

@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.BridgePublication;
+import io.mpreg.api.spi.Identity;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -11,8 +12,10 @@ import java.util.concurrent.CompletionStage;
 public final class BridgeConnector implements Connector {
 
     private final String application;
+    private final Identity identity;
 
-    public BridgeConnector(String application) {
+    public BridgeConnector(String application, Identity identity) {
+        this.identity = identity;
         this.application = application;
     }
 
@@ -20,7 +23,7 @@ public final class BridgeConnector implements Connector {
     public CompletionStage<Link> open(Link.Inbound inbound) {
         BridgeLink link = new BridgeLink(inbound);
         try {
-            link.open(Bridge.connect(application, link::inbound));
+            link.open(Bridge.connect(application, identity, link::inbound));
             return CompletableFuture.completedFuture(link);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);

@@ -46,7 +46,10 @@ final class ConnectFailures {
                 return address + " does not answer in time; is a firewall blocking it?";
             }
             if (at instanceof SSLException) {
-                return "TLS fails: " + at.getMessage() + "; does the client trust the server?";
+                return "TLS fails: "
+                        + at.getMessage()
+                        + "; "
+                        + tlsHint(String.valueOf(at.getMessage()));
             }
             if (at instanceof NoRouteToHostException) {
                 return "there is no route to " + address;
@@ -60,9 +63,9 @@ final class ConnectFailures {
     }
 
     /** Returns the failure of a handshake that the server refused with an HTTP status. */
-    static MpregException status(URI url, int status, boolean hasCredentials) {
+    static MpregException status(URI url, int status, boolean hasCredentials, String cause) {
         return switch (status) {
-            case UNAUTHORIZED -> ClientFailures.notAuthenticated(url, hasCredentials);
+            case UNAUTHORIZED -> ClientFailures.notAuthenticated(url, hasCredentials, cause);
             case FORBIDDEN ->
                     MpregException.of(
                             ErrorCode.FORBIDDEN,
@@ -80,5 +83,17 @@ final class ConnectFailures {
                 ErrorCode.UNAVAILABLE,
                 url + ": " + what + " (HTTP " + status + ")",
                 Map.of("status", status));
+    }
+
+    private static String tlsHint(String failure) {
+        if (failure.contains("subject alternative") || failure.contains("No name matching")) {
+            return "the server's certificate is for another host name";
+        }
+        if (failure.contains("fatal alert") && failure.contains("certificate")) {
+            return "does the server trust the client's certificate?";
+        }
+        return failure.contains("plaintext")
+                ? "is this the server's TLS port?"
+                : "does the client trust the server?";
     }
 }

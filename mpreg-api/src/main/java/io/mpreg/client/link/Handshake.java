@@ -1,6 +1,7 @@
 package io.mpreg.client.link;
 
 import io.mpreg.wire.ws.AcceptKey;
+import io.mpreg.wire.ws.RefusalHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,10 @@ record Handshake(String subprotocol, byte[] early) {
         }
         if (!status[1].equals(SWITCHING)) {
             throw ConnectFailures.status(
-                    url, Integer.parseInt(status[1]), authorization.isPresent());
+                    url,
+                    Integer.parseInt(status[1]),
+                    authorization.isPresent(),
+                    headers.getOrDefault(RefusalHeader.NAME, ""));
         }
         String subprotocol = headers.getOrDefault("sec-websocket-protocol", "");
         boolean agreed =

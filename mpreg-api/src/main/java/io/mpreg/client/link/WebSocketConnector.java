@@ -7,6 +7,7 @@ import io.mpreg.client.ClientThreads;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.ws.RefusalHeader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -94,7 +95,10 @@ public final class WebSocketConnector implements Connector {
         Throwable cause = Futures.unwrap(failure);
         return cause instanceof WebSocketHandshakeException refused
                 ? ConnectFailures.status(
-                        url, refused.getResponse().statusCode(), credentials.isPresent())
+                        url,
+                        refused.getResponse().statusCode(),
+                        credentials.isPresent(),
+                        refused.getResponse().headers().firstValue(RefusalHeader.NAME).orElse(""))
                 : ConnectFailures.because(url, cause);
     }
 

@@ -40,7 +40,7 @@ public final class ClientFailures {
     }
 
     /** Returns the failure for missing or wrong credentials. */
-    public static MpregException notAuthenticated(URI url, boolean hasCredentials) {
+    public static MpregException notAuthenticated(URI url, boolean hasCredentials, String cause) {
         return MpregException.of(
                 ErrorCode.NOT_AUTHENTICATED,
                 url
@@ -48,7 +48,8 @@ public final class ClientFailures {
                                 ? " does not accept the credentials of this client"
                                 : " requires authentication; set mpreg.client.user and"
                                         + " mpreg.client.password-file, or"
-                                        + " mpreg.client.token-file"));
+                                        + " mpreg.client.token-file")
+                        + (cause.isEmpty() ? "" : " (" + cause + ")"));
     }
 
     /** Returns the failure for a reply that cannot be decoded. */

@@ -47,7 +47,8 @@ final class TransportKeys {
                 keys.duration("mpreg.transport.send-timeout", preset.sendTimeout(), SECOND, HOUR),
                 Set.copyOf(keys.words("mpreg.transport.origins", preset.origins())),
                 keys.deliberateFlag("mpreg.transport.secured", preset.secured()),
-                keys.flag("mpreg.transport.streams", preset.streams()));
+                keys.flag("mpreg.transport.streams", preset.streams()),
+                keys.flag("mpreg.transport.certificates", preset.certificates()));
     }
 
     TicketSettings tickets() {

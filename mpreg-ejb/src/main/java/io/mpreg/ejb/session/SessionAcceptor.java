@@ -2,12 +2,20 @@ package io.mpreg.ejb.session;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Denials;
+import io.mpreg.engine.gate.RoleNames;
+import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +29,16 @@ public class SessionAcceptor implements SessionPort {
 
     private volatile SocketSettings settings = SocketSettings.defaults();
     private volatile @Nullable Sessions sessions;
+    private volatile @Nullable Denials denials;
+    private volatile Set<String> listedRoles = Set.of();
 
     /** Starts accepting connections. */
-    public void open(Sessions to, SocketSettings how) {
+    public void open(Sessions to, SocketSettings how, AccessSettings access, Denials refusals) {
+        denials = refusals;
+        listedRoles =
+                access.roles().stream()
+                        .filter(role -> !RoleNames.ALL.contains(role))
+                        .collect(Collectors.toUnmodifiableSet());
         settings = how;
         sessions = to;
     }
@@ -48,10 +63,30 @@ public class SessionAcceptor implements SessionPort {
         Caller caller =
                 new Caller(
                         "ws " + peer.address(),
-                        peer.principal(),
-                        peer.roles(),
+                        peer.user().name(),
+                        peer.user().roles(),
                         Caller.Origin.REMOTE);
         Dialect dialect = Dialect.of(peer.subprotocol());
-        return to.open(caller, channel, dialect);
+        Session session = to.open(caller, channel, dialect);
+        peer.user().expiry().ifPresent(session::expireAt);
+        return session;
+    }
+
+    @Override
+    public Instant now() {
+        return Clock.system().instant();
+    }
+
+    @Override
+    public Set<String> listedRoles() {
+        return listedRoles;
+    }
+
+    @Override
+    public void refused(String address, User user, String cause) {
+        Denials to = denials;
+        if (to != null) {
+            to.refusedConnection(user.name(), address, cause);
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.mpreg.ejb.session;
 
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import java.time.Instant;
+import java.util.Set;
 
 /**
  * The service with which endpoints open sessions.
@@ -18,4 +20,13 @@ public interface SessionPort {
      * @throws io.mpreg.api.MpregUnavailableException if the node is starting or stopping
      */
     FrameReceiver open(Peer peer, Channel channel);
+
+    /** Returns the node's time. */
+    Instant now();
+
+    /** Returns the applications' role names that the configuration lists. */
+    Set<String> listedRoles();
+
+    /** Logs, counts and publishes the refusal of a connection. */
+    void refused(String address, User user, String cause);
 }

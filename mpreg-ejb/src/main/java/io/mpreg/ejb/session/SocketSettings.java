@@ -13,9 +13,15 @@ import java.util.Set;
  *     https://shop.example}; {@code *} allows all
  * @param secured whether only authenticated users may connect
  * @param streams whether to use Open Liberty's upgraded streams instead of its WebSockets
+ * @param certificates whether client certificates authenticate users on Open Liberty
  */
 public record SocketSettings(
-        int maxFrame, Duration sendTimeout, Set<String> origins, boolean secured, boolean streams) {
+        int maxFrame,
+        Duration sendTimeout,
+        Set<String> origins,
+        boolean secured,
+        boolean streams,
+        boolean certificates) {
 
     public SocketSettings {
         Objects.requireNonNull(sendTimeout, "sendTimeout");
@@ -23,6 +29,6 @@ public record SocketSettings(
     }
 
     public static SocketSettings defaults() {
-        return new SocketSettings(24 << 20, Duration.ofSeconds(10), Set.of(), false, false);
+        return new SocketSettings(24 << 20, Duration.ofSeconds(10), Set.of(), false, false, false);
     }
 }

@@ -2,7 +2,10 @@ package io.mpreg.ejb.session;
 
 import io.mpreg.engine.gate.RoleNames;
 import java.security.Principal;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -12,26 +15,45 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the user's name; empty if anonymous
  * @param roles the user's roles
+ * @param expiry the end of the user's token, if there is one
  */
-public record User(String name, Set<String> roles) {
-
+public record User(String name, Set<String> roles, Optional<Instant> expiry) implements Principal {
     public static final User ANONYMOUS = new User("", Set.of());
+
+    /** The roles that the deployment descriptors declare. */
+    public static final List<String> NODE_ROLES = RoleNames.ALL;
 
     public User {
         Objects.requireNonNull(name, "name");
         roles = Set.copyOf(roles);
     }
 
+    /** Creates a user whose credentials do not expire. */
+    public User(String name, Set<String> roles) {
+        this(name, roles, Optional.empty());
+    }
+
+    @Override
+    public String getName() {
+        return name;
+    }
+
     public boolean isAnonymous() {
         return name.isEmpty();
     }
 
-    /** Returns the user that the container authenticated, with those roles that the node knows. */
+    /**
+     * Returns the user of a request. A principal of the container gets those roles that the node
+     * knows.
+     */
     public static User of(@Nullable Principal principal, Predicate<String> isInRole) {
+        if (principal instanceof User known) {
+            return known;
+        }
         return principal == null
                 ? ANONYMOUS
                 : new User(
                         principal.getName(),
-                        Set.copyOf(RoleNames.ALL.stream().filter(isInRole).toList()));
+                        Set.copyOf(NODE_ROLES.stream().filter(isInRole).toList()));
     }
 }

@@ -85,7 +85,8 @@ public final class PrincipalHeader {
         return false;
     }
 
-    private static boolean isReserved(String name) {
+    private static boolean isReserved(String header) {
+        String name = header.strip();
         return name.equalsIgnoreCase(Headers.PRINCIPAL) || name.equalsIgnoreCase(Headers.ROLES);
     }
 }

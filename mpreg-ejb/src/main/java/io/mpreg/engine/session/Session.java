@@ -9,12 +9,17 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.wire.bin.BinaryException;
+import io.mpreg.wire.ws.CloseCode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node's end of one client connection or bridge. It passes incoming frames to the decoder of
@@ -33,6 +38,7 @@ public final class Session implements FrameReceiver {
     private final JsonRequests json;
     private final BinaryRequests binary;
     private final InputMemory incompleteFrame;
+    private volatile Timers.@Nullable Timer expiry;
 
     Session(
             SessionHost host,
@@ -55,6 +61,35 @@ public final class Session implements FrameReceiver {
         this.json = new JsonRequests(core, handlers, operations);
         this.binary = new BinaryRequests(core, handlers, json);
         this.incompleteFrame = new InputMemory(host.connectionMemory());
+    }
+
+    /** Ends the session when its token expires. */
+    public void expireAt(Instant end) {
+        Duration left = Duration.between(host.platform().clock().instant(), end);
+        // Closing a channel may block, which the timer's thread must not.
+        expiry =
+                host.platform()
+                        .timers()
+                        .schedule(
+                                left.isNegative() ? Duration.ZERO : left,
+                                () -> host.platform().workers().execute(this::expired));
+        if (core.isClosed()) {
+            cancelExpiry();
+        }
+    }
+
+    private void expired() {
+        core.close(
+                CloseCode.POLICY,
+                ErrorCode.NOT_AUTHENTICATED.id()
+                        + ": the token has expired; connect with a new one");
+    }
+
+    private void cancelExpiry() {
+        Timers.Timer due = expiry;
+        if (due != null) {
+            due.cancel();
+        }
     }
 
     SessionCore core() {
@@ -147,6 +182,7 @@ public final class Session implements FrameReceiver {
     }
 
     private void releaseMemory() {
+        cancelExpiry();
         incompleteFrame.close();
         binary.close();
     }

@@ -14,6 +14,7 @@ import jakarta.websocket.MessageHandler;
 import jakarta.websocket.PongMessage;
 import jakarta.websocket.Session;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,22 +62,28 @@ public class ClientEndpoint extends Endpoint {
         ContainerChannel link =
                 new ContainerChannel(socket, Subprotocols.options(subprotocol, settings));
         User user = notes.user();
+        String address = notes.address().isEmpty() ? socket.getId() : notes.address();
+        BiConsumer<Integer, String> refuse =
+                (code, cause) -> {
+                    port.refused(address, user, cause);
+                    link.close(code, cause);
+                };
         if (!Subprotocols.isKnown(subprotocol)) {
-            link.close(CloseCode.PROTOCOL_ERROR, Subprotocols.refusal());
+            refuse.accept(CloseCode.PROTOCOL_ERROR, Subprotocols.refusal());
             return null;
         }
-        if (!OriginRule.allows(settings, notes)) {
-            link.close(CloseCode.POLICY, "origin '" + notes.origin() + "' may not connect");
+        if (!notes.origin().isEmpty() && !OriginRule.allows(settings, notes)) {
+            refuse.accept(CloseCode.POLICY, OriginRule.refusal(notes));
             return null;
         }
         if (settings.secured() && user.isAnonymous()) {
             // The request passed the filter during startup, before the node was known to be
             // secured.
-            link.close(CloseCode.POLICY, "not authenticated");
+            refuse.accept(CloseCode.POLICY, "not authenticated");
             return null;
         }
-        String address = notes.address().isEmpty() ? socket.getId() : notes.address();
-        Peer peer = new Peer(address, subprotocol, user.name(), user.roles());
+
+        Peer peer = new Peer(address, subprotocol, user);
         return link.open(channel -> port.open(peer, channel)) ? link : null;
     }
 

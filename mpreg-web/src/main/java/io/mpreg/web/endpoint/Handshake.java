@@ -19,8 +19,8 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
 
     private static final String NOTES = "mpreg.handshake";
 
-    /** The address of the client whose handshake this thread handles. */
-    private static final ThreadLocal<String> ADDRESS = new ThreadLocal<>();
+    /** The handshake that this thread handles. */
+    private static final ThreadLocal<HttpServletRequest> REQUEST = new ThreadLocal<>();
 
     /**
      * The details of a handshake.
@@ -29,8 +29,18 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
      * @param host the Host header
      * @param user the user authenticated by the container or by a ticket
      * @param address the remote address and port; empty if unknown
+     * @param loopback whether the request came to the loopback address without a proxy
      */
-    record Notes(String origin, String host, User user, String address) {}
+    record Notes(String origin, String host, User user, String address, boolean loopback) {
+        static Notes of(HttpServletRequest request) {
+            return new Notes(
+                    Objects.requireNonNullElse(request.getHeader("Origin"), ""),
+                    Objects.requireNonNullElse(request.getHeader("Host"), ""),
+                    User.of(request.getUserPrincipal(), request::isUserInRole),
+                    Handshake.address(request),
+                    OriginRule.isDirectLoopback(request));
+        }
+    }
 
     /**
      * Passes a handshake on to the container. The WebSocket API hides the remote address, so {@link
@@ -38,11 +48,11 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
      */
     static void proceed(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        ADDRESS.set(address(request));
+        REQUEST.set(request);
         try {
             chain.doFilter(request, response);
         } finally {
-            ADDRESS.remove();
+            REQUEST.remove();
         }
     }
 
@@ -68,6 +78,7 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
     @Override
     public void modifyHandshake(
             ServerEndpointConfig config, HandshakeRequest request, HandshakeResponse response) {
+        HttpServletRequest http = REQUEST.get();
         config.getUserProperties()
                 .put(
                         NOTES,
@@ -75,13 +86,14 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
                                 header(request, "Origin"),
                                 header(request, "Host"),
                                 User.of(request.getUserPrincipal(), request::isUserInRole),
-                                Objects.requireNonNullElse(ADDRESS.get(), "")));
+                                http == null ? "" : address(http),
+                                http != null && OriginRule.isDirectLoopback(http)));
     }
 
     static Notes of(EndpointConfig config) {
         return config.getUserProperties().get(NOTES) instanceof Notes notes
                 ? notes
-                : new Notes("", "", User.ANONYMOUS, "");
+                : new Notes("", "", User.ANONYMOUS, "", false);
     }
 
     private static String header(HandshakeRequest request, String name) {

@@ -1,6 +1,8 @@
 package io.mpreg.web.endpoint;
 
+import io.mpreg.ejb.session.ExposureCheck;
 import io.mpreg.ejb.session.SocketSettings;
+import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Locale;
 
@@ -19,12 +21,39 @@ final class OriginRule {
             return !settings.secured() || !notes.user().isAnonymous();
         }
         String origin = notes.origin().toLowerCase(Locale.ROOT);
-        for (String allowed : settings.origins()) {
-            if (allowed.equals(ANY) || normal(allowed).equals(origin)) {
-                return true;
-            }
+        if (allowsAll(settings) || isListed(settings, origin)) {
+            return true;
         }
-        return isOwn(origin, notes.host().toLowerCase(Locale.ROOT));
+        String host = notes.host().toLowerCase(Locale.ROOT);
+        // DNS rebinding: any site can make its own name resolve to the loopback address.
+        boolean foreignName =
+                !settings.secured()
+                        && notes.loopback()
+                        && !ExposureCheck.isLoopback(host.replaceFirst(":\\d+$", ""));
+        return !foreignName && isOwn(origin, host);
+    }
+
+    static boolean allowsAll(SocketSettings settings) {
+        return settings.origins().contains(ANY);
+    }
+
+    static boolean isListed(SocketSettings settings, String origin) {
+        return settings.origins().stream()
+                .anyMatch(allowed -> normal(allowed).equalsIgnoreCase(origin));
+    }
+
+    /**
+     * Returns whether a request came to the loopback address without a proxy. Pages cannot add a
+     * proxy's headers to a handshake.
+     */
+    static boolean isDirectLoopback(HttpServletRequest request) {
+        return request.getHeader("Forwarded") == null
+                && request.getHeader("X-Forwarded-For") == null
+                && ExposureCheck.isLoopback(request.getLocalAddr());
+    }
+
+    static String refusal(Handshake.Notes notes) {
+        return "origin '" + notes.origin() + "' may not connect; see mpreg.transport.origins";
     }
 
     private static String normal(String origin) {

@@ -49,14 +49,10 @@ public class TakeoverFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        User user = User.of(request.getUserPrincipal(), request::isUserInRole);
+
         SessionPort to = Objects.requireNonNull(port);
-        Handshake.Notes notes =
-                new Handshake.Notes(
-                        header(request, "Origin"),
-                        header(request, "Host"),
-                        user,
-                        Handshake.address(request));
+        Handshake.Notes notes = Handshake.Notes.of(request);
+        User user = notes.user();
         if (!to.settings().streams()
                 || !OriginRule.allows(to.settings(), notes)
                 || (to.settings().secured() && user.isAnonymous())) {
@@ -65,7 +61,7 @@ public class TakeoverFilter extends HttpFilter {
         }
         String subprotocol = Subprotocols.chosen(List.of(header(request, PROTOCOL)));
         switchProtocols(request, response, subprotocol);
-        Peer peer = new Peer(notes.address(), subprotocol, user.name(), user.roles());
+        Peer peer = new Peer(notes.address(), subprotocol, user);
         request.upgrade(StreamChannel.class)
                 .configure(
                         new StreamChannel.Setup(

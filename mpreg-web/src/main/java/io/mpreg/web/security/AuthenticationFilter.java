@@ -1,8 +1,10 @@
 package io.mpreg.web.security;
 
+import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.TicketPort;
 import io.mpreg.ejb.session.User;
+import io.mpreg.wire.ws.RefusalHeader;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -10,8 +12,10 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,80 +24,135 @@ import org.jspecify.annotations.Nullable;
  * Admits users authenticated by the container or by a ticket, and everybody if the node is not
  * secured. The configuration decides, so one build serves both cases.
  *
- * <p>A refused request gets HTTP 401 before the upgrade.
+ * <p>A refused request gets HTTP 401 before the upgrade, with the cause in a header and in the log.
  */
 public class AuthenticationFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1L;
 
-    private static final Logger LOG = System.getLogger(AuthenticationFilter.class.getName());
     private static final String TICKET = "ticket";
     private static final String CHALLENGE = "WWW-Authenticate";
+    private static final String AUTHORIZATION = "Authorization";
     private static final String SOCKET = "/ws";
 
     @Inject private transient @Nullable SessionPort port;
     @Inject private transient @Nullable TicketPort tickets;
 
+    private transient @Nullable ContainerUsers users;
+
+    /**
+     * Whether credentials count on an open node too, as they do for every application on WildFly.
+     */
+    private boolean proactive;
+
     /** Creates the filter for the container, which injects its fields. */
     public AuthenticationFilter() {}
 
     @SuppressWarnings("UnnecessaryAssignment") // used without a container
-    AuthenticationFilter(SessionPort port, TicketPort tickets) {
+    AuthenticationFilter(SessionPort port, TicketPort tickets, ServerSecurity server) {
         this.port = port;
         this.tickets = tickets;
+        this.users = new ContainerUsers(port, server);
+    }
+
+    @Override
+    public void init() {
+        users = new ContainerUsers(Objects.requireNonNull(port), ServerSecurity.find());
+        proactive = getServletContext().getClass().getName().startsWith("io.undertow.");
     }
 
     @Override
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        Optional<User> holder = holder(request);
-        if (holder.isPresent()) {
-            chain.doFilter(new TicketRequest(request, holder.get()), response);
-        } else if (!Objects.requireNonNull(port).settings().secured()
-                || authenticated(request, response)) {
-            chain.doFilter(new SessionlessRequest(request), response);
+        SessionPort node = Objects.requireNonNull(port);
+        ContainerUsers container = Objects.requireNonNull(users);
+        String scheme = scheme(request);
+        boolean required = node.settings().secured() || (proactive && scheme.equals("basic"));
+        boolean offered =
+                proactive
+                        && (!scheme.isEmpty() || ContainerUsers.certificates(request).isPresent());
+        Optional<Instant> token =
+                TokenExpiry.of(Collections.list(request.getHeaders(AUTHORIZATION)));
+        User user =
+                ticket(request)
+                        .flatMap(Objects.requireNonNull(tickets)::redeem)
+                        .filter(holder -> !holder.isAnonymous())
+                        .orElseGet(() -> container.known(request, token));
+        if ((required || offered) && user.isAnonymous() && expired(token).isEmpty()) {
+            user = container.authenticate(request, response, token);
         }
+        Optional<String> refusal =
+                (required || response.isCommitted()) && user.isAnonymous()
+                        ? expired(token).or(() -> Optional.of(rejected(request)))
+                        : expired(user.expiry());
+        if (refusal.isEmpty()) {
+            // Credentials that an open node does not need may have failed.
+            response.setStatus(HttpServletResponse.SC_OK);
+            chain.doFilter(new UserRequest(request, user), response);
+            return;
+        }
+        node.refused(request.getRemoteAddr() + ":" + request.getRemotePort(), user, refusal.get());
+        challenge(response, refusal.get());
     }
 
-    /*
-     * Tickets are valid for the WebSocket path only. The query is parsed here because getParameter might consume the body.
-     */
-    private Optional<User> holder(HttpServletRequest request) {
+    /* Tickets are valid for the WebSocket path only. The query is parsed here because getParameter might consume the body. */
+    private static Optional<String> ticket(HttpServletRequest request) {
         String query = request.getQueryString();
         if (query == null
-                || !request.getRequestURI().startsWith(request.getContextPath() + SOCKET)) {
+                || !SOCKET.equals(
+                        request.getServletPath()
+                                + Objects.requireNonNullElse(request.getPathInfo(), ""))) {
             return Optional.empty();
         }
-        for (String pair : query.split("&")) {
-            if (pair.startsWith(TICKET + "=")) {
-                return Objects.requireNonNull(tickets)
-                        .redeem(pair.substring(TICKET.length() + 1))
-                        .filter(user -> !user.isAnonymous());
-            }
-        }
-        return Optional.empty();
+        return Arrays.stream(query.split("&"))
+                .filter(pair -> pair.startsWith(TICKET + "="))
+                .map(pair -> pair.substring(TICKET.length() + 1))
+                .findFirst();
     }
 
-    private static boolean authenticated(HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        if (request.getUserPrincipal() != null) {
-            return true;
+    /* Open Liberty would accept a token for five more minutes, and WildFly one that never expires. */
+    private Optional<String> expired(Optional<Instant> expiry) {
+        return expiry.filter(end -> !end.isAfter(Objects.requireNonNull(port).now()))
+                .map(
+                        end ->
+                                end.equals(TokenExpiry.MISSING)
+                                        ? "the token has no claim exp"
+                                        : "the token expired at " + end);
+    }
+
+    /* Names the kind of credentials that failed, but nothing that the client has sent. */
+    private static String rejected(HttpServletRequest request) {
+        if (!scheme(request).isEmpty()) {
+            return switch (scheme(request)) {
+                case "basic" -> "the user name or the password is wrong";
+                case "bearer" ->
+                        "the token is not accepted; check its signature, issuer and audience";
+                default -> "the Authorization header is neither Basic nor Bearer";
+            };
         }
-        try {
-            if (request.authenticate(response) && request.getUserPrincipal() != null) {
-                return true;
-            }
-        } catch (ServletException e) {
-            LOG.log(Level.DEBUG, "the container refused to authenticate", e);
+        if (ticket(request).isPresent()) {
+            return "the ticket is unknown, used or expired";
         }
-        if (!response.isCommitted()) {
-            // WildFly omits the challenge if the request had no credentials.
-            if (!response.containsHeader(CHALLENGE)) {
-                response.setHeader(CHALLENGE, "Basic realm=\"mpreg\"");
-            }
-            response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+        return ContainerUsers.certificates(request).isPresent()
+                ? "the client certificate belongs to no user"
+                : "the request has no password, token, ticket or trusted certificate";
+    }
+
+    private static String scheme(HttpServletRequest request) {
+        String authorization = request.getHeader(AUTHORIZATION);
+        return authorization == null ? "" : authorization.split(" ", 2)[0].toLowerCase(Locale.ROOT);
+    }
+
+    private static void challenge(HttpServletResponse response, String cause) {
+        if (response.isCommitted()) {
+            return;
         }
-        return false;
+        // WildFly omits the challenge if the request had no credentials.
+        if (!response.containsHeader(CHALLENGE)) {
+            response.setHeader(CHALLENGE, "Basic realm=\"mpreg\"");
+        }
+        response.setHeader(RefusalHeader.NAME, cause);
+        response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
     }
 }

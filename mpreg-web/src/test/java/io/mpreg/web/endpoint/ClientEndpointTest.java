@@ -20,6 +20,7 @@ import jakarta.websocket.server.ServerEndpointConfig;
 import java.lang.reflect.Proxy;
 import java.security.Principal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ class ClientEndpointTest {
 
     private final List<Integer> closeCodes = new ArrayList<>();
     private final List<Peer> opened = new ArrayList<>();
+    private final List<String> causes = new ArrayList<>();
     private boolean starting;
 
     @Test
@@ -77,7 +79,7 @@ class ClientEndpointTest {
     @Test
     void opensASessionForAnAuthenticatedUser() {
         assertThat(accepts(Subprotocols.JSON, "http://node", ANN)).isTrue();
-        assertThat(opened).containsExactly(new Peer("1", Subprotocols.JSON, "ann", Set.of()));
+        assertThat(opened).containsExactly(new Peer("1", Subprotocols.JSON, ANN));
         assertThat(closeCodes).isEmpty();
     }
 
@@ -89,11 +91,12 @@ class ClientEndpointTest {
         starting = true;
         assertThat(accepts(Subprotocols.BINARY, "", ANN)).isFalse();
         assertThat(closeCodes).containsExactly(1002, 1008, 1008, 1013);
+        assertThat(causes).hasSize(3).anyMatch(cause -> cause.contains("http://other"));
         assertThat(opened).isEmpty();
     }
 
     private boolean accepts(String subprotocol, String origin, User user) {
-        return accepts(subprotocol, new Handshake.Notes(origin, "node", user, ""));
+        return accepts(subprotocol, new Handshake.Notes(origin, "node", user, "", false));
     }
 
     private boolean accepts(String subprotocol, Handshake.Notes notes) {
@@ -119,7 +122,22 @@ class ClientEndpointTest {
     private final class SecuredPort implements SessionPort {
         @Override
         public SocketSettings settings() {
-            return new SocketSettings(1024, Duration.ofSeconds(1), Set.of(), true, false);
+            return new SocketSettings(1024, Duration.ofSeconds(1), Set.of(), true, false, false);
+        }
+
+        @Override
+        public Instant now() {
+            return Instant.ofEpochSecond(1000);
+        }
+
+        @Override
+        public Set<String> listedRoles() {
+            return Set.of();
+        }
+
+        @Override
+        public void refused(String address, User user, String cause) {
+            causes.add(cause);
         }
 
         @Override

@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.ejb.session.User;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OriginRuleTest {
 
     private static SocketSettings settings(boolean secured, String... origins) {
-        return new SocketSettings(1000, Duration.ofSeconds(1), Set.of(origins), secured, true);
+        return new SocketSettings(
+                1000, Duration.ofSeconds(1), Set.of(origins), secured, true, false);
     }
 
     private static Handshake.Notes from(String origin, String host) {
-        return new Handshake.Notes(origin, host, User.ANONYMOUS, "");
+        return new Handshake.Notes(origin, host, User.ANONYMOUS, "", false);
     }
 
     @Test
@@ -45,7 +47,24 @@ class OriginRuleTest {
     void clientsThatAreNoPagesMustBeSomebodyWhereItIsSecured() {
         assertThat(OriginRule.allows(settings(false), from("", "h"))).isTrue();
         assertThat(OriginRule.allows(settings(true), from("", "h"))).isFalse();
-        Handshake.Notes known = new Handshake.Notes("", "h", new User("ann", Set.of()), "");
+        Handshake.Notes known = new Handshake.Notes("", "h", new User("ann", Set.of()), "", false);
         assertThat(OriginRule.allows(settings(true), known)).isTrue();
+    }
+
+    @Test
+    void aForeignNameForTheLoopbackAddressDoesNotReachAnOpenNode() {
+        for (String host : List.of("localhost:9080", "127.0.0.1", "[::1]:80", "app.localhost")) {
+            assertThat(OriginRule.allows(settings(false), onLoopback(host))).as(host).isTrue();
+        }
+        for (String host :
+                List.of("other.example:9080", "127.0.0.1.example", "localhost.example")) {
+            assertThat(OriginRule.allows(settings(false), onLoopback(host))).as(host).isFalse();
+            assertThat(OriginRule.allows(settings(false, "http://" + host), onLoopback(host)))
+                    .isTrue();
+        }
+    }
+
+    private static Handshake.Notes onLoopback(String host) {
+        return new Handshake.Notes("http://" + host, host, User.ANONYMOUS, "", true);
     }
 }

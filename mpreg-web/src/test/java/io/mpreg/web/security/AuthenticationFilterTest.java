@@ -1,7 +1,10 @@
 package io.mpreg.web.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.cdi.security.ServerSecurity;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.ejb.session.Peer;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.SocketSettings;
@@ -9,15 +12,24 @@ import io.mpreg.ejb.session.TicketPort;
 import io.mpreg.ejb.session.User;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.RefusalHeader;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Proxy;
 import java.security.Principal;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The filter admits the right users and challenges the others. */
@@ -26,6 +38,10 @@ class AuthenticationFilterTest {
     private final Map<String, User> valid = new HashMap<>();
     private final Map<String, String> headers = new HashMap<>();
     private String path = "/mpreg/ws";
+    private final List<String> causes = new ArrayList<>();
+    private Set<String> listed = Set.of();
+    private Set<String> groups = Set.of();
+    private String authorization;
     private String query;
     private Principal principal;
     private boolean containerAccepts;
@@ -36,8 +52,9 @@ class AuthenticationFilterTest {
         status = 200;
         passed = null;
         SocketSettings settings =
-                new SocketSettings(1000, Duration.ofSeconds(1), Set.of(), secured, true);
-        new AuthenticationFilter(new Port(settings), new Office())
+                new SocketSettings(1000, Duration.ofSeconds(1), Set.of(), secured, true, false);
+        new AuthenticationFilter(
+                        new Port(settings, listed, causes), new Office(), new Server(groups))
                 .doFilter(request(), response(), (request, r) -> passed = as(request));
     }
 
@@ -51,10 +68,16 @@ class AuthenticationFilterTest {
                 (method, argument) ->
                         switch (method) {
                             case "getQueryString" -> query;
-                            case "getRequestURI" -> path;
-                            case "getContextPath" -> "/mpreg";
+                            case "getServletPath" -> path.substring("/mpreg".length());
+                            case "getPathInfo" -> null;
+                            case "getHeader" -> authorization;
+                            case "getHeaders" ->
+                                    Collections.enumeration(
+                                            Stream.ofNullable(authorization).toList());
+                            case "getRemoteAddr" -> "127.0.0.1";
+                            case "getRemotePort" -> 1;
                             case "getUserPrincipal" -> principal;
-                            case "isUserInRole" -> false;
+                            case "isUserInRole", "isSecure" -> false;
                             case "authenticate" -> authenticate();
                             case "getSession" -> asked(argument);
                             default -> throw new AssertionError(method);
@@ -159,7 +182,83 @@ class AuthenticationFilterTest {
         assertThat(valid).containsKey("t2");
     }
 
-    private record Port(SocketSettings settings) implements SessionPort {
+    @Test
+    void aTokenCountsUntilItsExpiryWhateverTheContainerAccepts() throws Exception {
+        containerAccepts = true;
+        for (String claims : List.of("{\"exp\":1000}", "{}", "{", "{\"exp\":1001}")) {
+            authorization =
+                    "bearer eyJ9."
+                            + Base64.getUrlEncoder().encodeToString(claims.getBytes(UTF_8))
+                            + ".x";
+            enter(true);
+        }
+        assertThat(causes)
+                .containsExactly(
+                        "the token expired at 1970-01-01T00:16:40Z",
+                        "the token has no claim exp",
+                        "the token has no claim exp");
+        assertThat(admitted().expiry()).contains(Instant.ofEpochSecond(1001));
+    }
+
+    @Test
+    void aTicketDoesNotOutliveItsToken() throws Exception {
+        valid.put("t", new User("bob", Set.of(), Optional.of(Instant.ofEpochSecond(999))));
+        query = "ticket=t";
+        enter(true);
+        assertThat(passed).isNull();
+        assertThat(headers.get(RefusalHeader.NAME)).startsWith("the token expired");
+    }
+
+    @Test
+    void groupsAreRolesWithinABound() throws Exception {
+        containerAccepts = true;
+        groups = Set.of("clerk", "mpreg-admin");
+        enter(true);
+        assertThat(admitted().roles()).containsExactly("clerk");
+        groups =
+                IntStream.rangeClosed(0, ContainerUsers.MAX_UNLISTED_ROLES)
+                        .mapToObj(i -> "g" + i)
+                        .collect(Collectors.toSet());
+        enter(true);
+        assertThat(admitted().roles()).isEmpty();
+        listed = Set.of("g7", "other");
+        enter(true);
+        assertThat(admitted().roles()).containsExactly("g7");
+    }
+
+    private User admitted() {
+        return (User) passed.getUserPrincipal();
+    }
+
+    private record Server(Set<String> groups) implements ServerSecurity {
+        @Override
+        public Identity caller() {
+            return new Identity("ann", groups);
+        }
+
+        @Override
+        public Login login(Identity user) {
+            throw new AssertionError("nobody is logged in here");
+        }
+    }
+
+    private record Port(SocketSettings settings, Set<String> listed, List<String> causes)
+            implements SessionPort {
+        @Override
+        public Instant now() {
+            return Instant.ofEpochSecond(1000);
+        }
+
+        @Override
+        public Set<String> listedRoles() {
+            return listed;
+        }
+
+        @Override
+        public void refused(String address, User user, String cause) {
+            causes.add(cause);
+        }
+
         @Override
         public FrameReceiver open(Peer peer, Channel channel) {
             throw new AssertionError("no session is opened here");

@@ -41,24 +41,24 @@ public final class Artefacts {
     }
 
     /** Creates an application that uses the API classes of the server. */
-    static WebArchive shared(String name) {
+    public static WebArchive shared(String name) {
         return probe(name)
                 .addAsWebInfResource(
                         new StringAsset(WITH_MODULE), "jboss-deployment-structure.xml");
     }
 
     /** Creates an application that brings its own copy of the API. */
-    static WebArchive bundled(String name) {
+    public static WebArchive bundled(String name) {
         return probe(name).addAsLibrary(built("mpreg.test.api"), "mpreg-api.jar");
     }
 
     /** Creates an application that reaches its node over WebSocket. */
-    static WebArchive remote(String name) {
+    public static WebArchive remote(String name) {
         return remote(name, Map.of("mpreg.client.url", Node.webSocket()));
     }
 
     /** Creates an application that reaches its node over WebSocket as a user. */
-    static WebArchive remote(String name, String user, Path passwordFile) {
+    public static WebArchive remote(String name, String user, Path passwordFile) {
         return remote(
                 name,
                 Map.of(
@@ -68,7 +68,7 @@ public final class Artefacts {
     }
 
     /** Creates an application with the given client configuration. */
-    static WebArchive remote(String name, Map<String, String> configuration) {
+    public static WebArchive remote(String name, Map<String, String> configuration) {
         return bundled(name)
                 .addAsResource(
                         new StringAsset(
@@ -107,7 +107,7 @@ public final class Artefacts {
     }
 
     /** Returns a configured EAR under another name, for a test class that deploys several. */
-    static EnterpriseArchive configured(String name, String properties) {
+    public static EnterpriseArchive configured(String name, String properties) {
         return configured(
                 ShrinkWrap.create(ZipImporter.class, name)
                         .importFrom(built("mpreg.test.ear"))

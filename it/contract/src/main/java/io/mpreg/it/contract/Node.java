@@ -27,11 +27,11 @@ public final class Node {
         return "ws://127.0.0.1:" + Integer.getInteger("mpreg.test.port") + "/mpreg/ws";
     }
 
-    static String https() {
+    public static String https() {
         return "https://127.0.0.1:" + Integer.getInteger("mpreg.test.https-port");
     }
 
-    static String secureWebSocket() {
+    public static String secureWebSocket() {
         return "wss://127.0.0.1:" + Integer.getInteger("mpreg.test.https-port") + "/mpreg/ws";
     }
 

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A minimal client of the JSON protocol. */
-final class Protocol implements AutoCloseable, WebSocket.Listener {
+public final class Protocol implements AutoCloseable, WebSocket.Listener {
 
     private static final long TIMEOUT_S = 30;
 
@@ -39,11 +39,11 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
 
     private Protocol() {}
 
-    static Protocol connect() {
+    public static Protocol connect() {
         return connect("mpreg.v1.json");
     }
 
-    static Protocol connect(String subprotocol) {
+    public static Protocol connect(String subprotocol) {
         return connect(subprotocol, "", Map.of());
     }
 
@@ -53,7 +53,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
      * @param query the query string, including its question mark
      * @param headers further headers of the handshake
      */
-    static Protocol connect(String subprotocol, String query, Map<String, String> headers) {
+    public static Protocol connect(String subprotocol, String query, Map<String, String> headers) {
         return connect(
                 query,
                 builder -> {
@@ -63,7 +63,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Connects over TLS with the given context. */
-    static Protocol connect(SSLContext tls, String query, Map<String, String> headers) {
+    public static Protocol connect(SSLContext tls, String query, Map<String, String> headers) {
         return connect(
                 HttpClient.newBuilder().sslContext(tls).build(),
                 Node.secureWebSocket() + query,
@@ -74,7 +74,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Connects with a customised handshake. */
-    static Protocol connect(String query, UnaryOperator<WebSocket.Builder> handshake) {
+    public static Protocol connect(String query, UnaryOperator<WebSocket.Builder> handshake) {
         return connect(HttpClient.newHttpClient(), Node.webSocket() + query, handshake);
     }
 
@@ -95,7 +95,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Sends a request that must succeed and returns its reply. */
-    Map<String, Object> ok(String op, Map<String, ?> fields) throws Exception {
+    public Map<String, Object> ok(String op, Map<String, ?> fields) throws Exception {
         Map<String, Object> reply = request(op, fields);
         if (!"ok".equals(reply.get("op"))) {
             throw new AssertionError(op + " was answered with " + reply);
@@ -104,7 +104,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Sends a request and returns its reply. */
-    Map<String, Object> request(String op, Map<String, ?> fields) throws Exception {
+    public Map<String, Object> request(String op, Map<String, ?> fields) throws Exception {
         String id = "r" + ids.incrementAndGet();
         CompletableFuture<Map<String, Object>> reply = new CompletableFuture<>();
         open.put(id, reply);
@@ -121,7 +121,7 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Waits for the next frame that is not a reply to a known request. */
-    Map<String, Object> push() throws InterruptedException {
+    public Map<String, Object> push() throws InterruptedException {
         Map<String, Object> push = pushes.poll(TIMEOUT_S, TimeUnit.SECONDS);
         if (push == null) {
             throw new AssertionError("nothing came within " + TIMEOUT_S + " s");
@@ -130,12 +130,12 @@ final class Protocol implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Waits for the server's close code. */
-    int closeCode() throws Exception {
+    public int closeCode() throws Exception {
         return closed.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     /** Returns the server's close reason, once the code has arrived. */
-    String closeReason() {
+    public String closeReason() {
         return closeReason;
     }
 

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.UUID;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -27,7 +28,7 @@ import javax.net.ssl.TrustManagerFactory;
  * to an authority, the server, the user ann, the unregistered user mallory and the token issuer.
  * One more certificate has ann's name but is self-signed.
  */
-final class TestKeys {
+public final class TestKeys {
 
     static final String PASSWORD = "changeit";
     static final String ISSUER = "https://issuer.example";
@@ -130,12 +131,12 @@ final class TestKeys {
     }
 
     /** Creates a context that trusts the server and has no client certificate. */
-    static SSLContext trusting() throws GeneralSecurityException, IOException {
+    public static SSLContext trusting() throws GeneralSecurityException, IOException {
         return context(new KeyManagerFactory[0]);
     }
 
     /** Creates a context that trusts the server and presents the owner's certificate. */
-    static SSLContext showing(String owner) throws GeneralSecurityException, IOException {
+    public static SSLContext showing(String owner) throws GeneralSecurityException, IOException {
         KeyManagerFactory keys =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store(folder(), owner), SECRET);
@@ -155,42 +156,56 @@ final class TestKeys {
 
     /** Creates a token for ann, an administrator, that is valid for an hour. */
     static String token() throws GeneralSecurityException, IOException {
-        return token(ISSUER, "mpreg", Instant.now().getEpochSecond() + HOUR, TOKENS);
+        return token(ISSUER, "mpreg", Instant.now().getEpochSecond() + HOUR);
     }
 
     /** Creates an expired token. */
-    static String expired() throws GeneralSecurityException, IOException {
-        return token(ISSUER, "mpreg", Instant.now().getEpochSecond() - HOUR, TOKENS);
+    public static String expired() throws GeneralSecurityException, IOException {
+        return token(ISSUER, "mpreg", Instant.now().getEpochSecond() - HOUR);
     }
 
     /** Creates a token from another issuer. */
     static String ofAnother() throws GeneralSecurityException, IOException {
         String issuer = "https://elsewhere.example";
-        return token(issuer, "mpreg", Instant.now().getEpochSecond() + HOUR, TOKENS);
+        return token(issuer, "mpreg", Instant.now().getEpochSecond() + HOUR);
     }
 
     /** Creates a token for another audience. */
     static String forAnother() throws GeneralSecurityException, IOException {
-        return token(ISSUER, "other", Instant.now().getEpochSecond() + HOUR, TOKENS);
+        return token(ISSUER, "other", Instant.now().getEpochSecond() + HOUR);
     }
 
-    private static String token(String issuer, String audience, long expires, String key)
+    private static String token(String issuer, String audience, long expires)
+            throws GeneralSecurityException, IOException {
+        return token(issuer, audience, OptionalLong.of(expires), "ann", List.of("mpreg-admin"));
+    }
+
+    /** Creates a token for any user, with an expiry in epoch seconds or without one. */
+    public static String tokenOf(String user, List<String> roles, OptionalLong expires)
+            throws GeneralSecurityException, IOException {
+        return token(ISSUER, "mpreg", expires, user, roles);
+    }
+
+    private static String token(
+            String issuer, String audience, OptionalLong expires, String user, List<String> roles)
             throws GeneralSecurityException, IOException {
         Map<String, Object> claims = new LinkedHashMap<>();
         claims.put("iss", issuer);
         claims.put("aud", audience);
         claims.put("sub", "17");
-        claims.put("upn", "ann");
-        claims.put("groups", List.of("mpreg-admin"));
+        claims.put("upn", user);
+        claims.put("groups", roles);
         claims.put("jti", UUID.randomUUID().toString());
-        claims.put("iat", Math.min(expires, Instant.now().getEpochSecond()) - 1);
-        claims.put("exp", expires);
+        claims.put(
+                "iat",
+                Math.min(expires.orElse(Long.MAX_VALUE), Instant.now().getEpochSecond()) - 1);
+        expires.ifPresent(end -> claims.put("exp", end));
         String signed =
                 part(Json.write(Map.of("alg", "RS256", "typ", "JWT")))
                         + "."
                         + part(Json.write(claims));
         Signature signature = Signature.getInstance("SHA256withRSA");
-        signature.initSign((PrivateKey) store(folder(), ALL).getKey(key, SECRET));
+        signature.initSign((PrivateKey) store(folder(), ALL).getKey(TOKENS, SECRET));
         signature.update(signed.getBytes(StandardCharsets.US_ASCII));
         return signed + "." + part(signature.sign());
     }

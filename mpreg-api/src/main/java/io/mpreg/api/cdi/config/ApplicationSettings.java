@@ -24,9 +24,13 @@ import java.util.function.Function;
  * @param remote the connection options; empty for a node in this JVM
  * @param patience the time that an operation waits for a node
  * @param transactions the transaction settings
+ * @param identity the user as whom it acts
  */
 public record ApplicationSettings(
-        Optional<RemoteOptions> remote, Duration patience, TransactionSettings transactions) {
+        Optional<RemoteOptions> remote,
+        Duration patience,
+        TransactionSettings transactions,
+        IdentitySettings identity) {
 
     public static final String URL = "mpreg.client.url";
     static final String USER = "mpreg.client.user";
@@ -53,7 +57,10 @@ public record ApplicationSettings(
                             KeyStores.TRUST_STORE,
                             KeyStores.TRUST_STORE_PASSWORD,
                             KeyStores.KEY_STORE,
-                            KeyStores.KEY_STORE_PASSWORD));
+                            KeyStores.KEY_STORE_PASSWORD,
+                            IdentitySettings.USER,
+                            IdentitySettings.ROLES,
+                            IdentitySettings.ACT_AS));
 
     static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(10);
 
@@ -67,6 +74,7 @@ public record ApplicationSettings(
      */
     public static ApplicationSettings read(Function<String, Optional<String>> source) {
         Parser reading = new Parser(source);
+        IdentitySettings identity = IdentitySettings.read(reading::text, reading.problems);
         Duration patience = reading.duration(PATIENCE, DEFAULT_PATIENCE);
         Duration timeout = reading.duration(TIMEOUT, DEFAULT_TIMEOUT);
         Optional<RemoteOptions> remote =
@@ -78,7 +86,7 @@ public record ApplicationSettings(
                     "the client's configuration is wrong: " + String.join("; ", reading.problems),
                     Map.of("problems", List.copyOf(reading.problems)));
         }
-        return new ApplicationSettings(remote, patience, transactions);
+        return new ApplicationSettings(remote, patience, transactions, identity);
     }
 
     /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
@@ -87,6 +95,7 @@ public record ApplicationSettings(
         return KEYS.keys().stream()
                 .filter(key -> remote.isEmpty() && !key.equals(PATIENCE))
                 .filter(key -> !TransactionSettings.KEYS.contains(key))
+                .filter(key -> !IdentitySettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())
                 .toList();
     }

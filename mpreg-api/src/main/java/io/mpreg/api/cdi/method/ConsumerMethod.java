@@ -7,6 +7,8 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.queue.Consumer;
@@ -17,7 +19,9 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.rpc.CallDenial;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Type;
 import java.util.Optional;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ConsumerMethod(
         Bean<?> bean,
+        MethodGuard guard,
         MethodSignature signature,
         MpregConsumer annotation,
         ConsumerTransaction transaction)
@@ -80,7 +85,7 @@ record ConsumerMethod(
             CallsInFlight running,
             NodeTracker node) {
         if (annotation.concurrency() == 1) {
-            process(delivery, invoker, running);
+            process(delivery, invoker, running, node.callers());
             return;
         }
         // Reads the id without converting it to text.
@@ -90,7 +95,7 @@ record ConsumerMethod(
                 () -> {
                     Object before = Correlation.enter(correlation);
                     try {
-                        process(delivery, invoker, running);
+                        process(delivery, invoker, running, node.callers());
                     } finally {
                         Correlation.leave(before);
                     }
@@ -104,18 +109,29 @@ record ConsumerMethod(
      * Calls the method and settles the delivery. A delivery that arrives while the application
      * stops returns to its queue.
      */
-    private void process(Delivery<Object> delivery, BeanInvoker invoker, CallsInFlight running) {
+    private void process(
+            Delivery<Object> delivery,
+            BeanInvoker invoker,
+            CallsInFlight running,
+            Callers callers) {
         if (!running.enter()) {
             logFailure(delivery.nack(Refusal.release()));
             return;
         }
         boolean later = false;
         try {
+            Identity sender = guard.admit(delivery.headers(), callers);
             if (transaction.applies()) {
-                processInTransaction(delivery, invoker);
+                guard.call(
+                        sender,
+                        callers,
+                        () -> {
+                            processInTransaction(delivery, invoker);
+                            return null;
+                        });
                 return;
             }
-            Object result = invoker.call(argument(delivery));
+            Object result = guard.call(sender, callers, () -> invoker.call(argument(delivery)));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 stage.whenComplete((value, failure) -> settle(delivery, failure, running));
@@ -167,6 +183,11 @@ record ConsumerMethod(
     }
 
     private void reject(Delivery<Object> delivery, Throwable failure) {
+        if (CallDenial.is(failure)) {
+            // The roles of a message never change, so another attempt would be denied too.
+            logFailure(delivery.nack(Refusal.deadLetter(String.valueOf(failure.getMessage()))));
+            return;
+        }
         LOG.log(
                 System.Logger.Level.WARNING,
                 DefinitionErrors.name(signature.method())

@@ -7,9 +7,12 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.wire.DurationText;
 import jakarta.enterprise.inject.spi.Bean;
 import java.time.Duration;
@@ -18,8 +21,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregFunction}. */
-record FunctionMethod(Bean<?> bean, MethodSignature signature, MpregFunction annotation)
+record FunctionMethod(
+        Bean<?> bean, MethodGuard guard, MethodSignature signature, MpregFunction annotation)
         implements ServedMethod {
+    private static final System.Logger LOG = System.getLogger(FunctionMethod.class.getName());
 
     @Override
     public TrackedRegistration<Registration> tracked(
@@ -35,7 +40,13 @@ record FunctionMethod(Bean<?> bean, MethodSignature signature, MpregFunction ann
                         client.rpc()
                                 .register(
                                         spec,
-                                        context -> call(context, arguments, invoker, running)));
+                                        context ->
+                                                call(
+                                                        context,
+                                                        arguments,
+                                                        invoker,
+                                                        running,
+                                                        node.callers())));
     }
 
     private FunctionSpec spec() {
@@ -58,6 +69,14 @@ record FunctionMethod(Bean<?> bean, MethodSignature signature, MpregFunction ann
             spec = spec.publishTo(annotation.publishTo());
         }
         Optional<Duration> kept = DurationText.parse(annotation.cacheFor());
+        if (kept.isPresent() && guard.allowed().isPresent()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cacheFor of {0} is refused: the node would give cached results to callers"
+                            + " without its roles. Restrict the function by a rule instead",
+                    guard.name());
+            return spec;
+        }
         return kept.isPresent() ? spec.cacheable(kept.get(), annotation.cacheTags()) : spec;
     }
 
@@ -65,7 +84,8 @@ record FunctionMethod(Bean<?> bean, MethodSignature signature, MpregFunction ann
             RpcContext context,
             ArgumentBinder arguments,
             BeanInvoker invoker,
-            CallsInFlight running)
+            CallsInFlight running,
+            Callers callers)
             throws Exception {
         if (!running.enter()) {
             throw MpregException.of(
@@ -74,7 +94,9 @@ record FunctionMethod(Bean<?> bean, MethodSignature signature, MpregFunction ann
         }
         boolean later = false;
         try {
-            Object result = invoker.call(arguments.bind(context));
+            Identity caller = guard.admit(context, callers);
+            Object result =
+                    guard.call(caller, callers, () -> invoker.call(arguments.bind(context)));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
                 return stage.whenComplete((value, failure) -> running.leave());

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.security.MethodGuard;
 import jakarta.enterprise.inject.spi.Bean;
 
 /** A method of a bean that a node calls. */
@@ -11,6 +12,8 @@ interface ServedMethod {
     Bean<?> bean();
 
     MethodSignature signature();
+
+    MethodGuard guard();
 
     /**
      * Creates the registration of this method.

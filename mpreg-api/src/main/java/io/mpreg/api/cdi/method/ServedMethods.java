@@ -6,6 +6,7 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.jta.MpregTransactions;
@@ -71,9 +72,10 @@ public final class ServedMethods {
                 continue;
             }
             int before = found.size();
-            function(bean, annotated, method).ifPresent(found::add);
-            subscriber(bean, annotated, method).ifPresent(found::add);
-            consumer(bean, type, annotated, method).ifPresent(found::add);
+            MethodGuard guard = MethodGuard.of(annotated, type);
+            function(bean, guard, annotated, method).ifPresent(found::add);
+            subscriber(bean, guard, annotated, method).ifPresent(found::add);
+            consumer(bean, guard, type, annotated, method).ifPresent(found::add);
             if (found.size() > before && BeanInvoker.view(bean, method).isEmpty()) {
                 problems.add(
                         annotation(found.get(before)),
@@ -92,7 +94,7 @@ public final class ServedMethods {
     }
 
     private Optional<ServedMethod> function(
-            Bean<?> bean, AnnotatedMethod<?> annotated, Method method) {
+            Bean<?> bean, MethodGuard guard, AnnotatedMethod<?> annotated, Method method) {
         MpregFunction function = annotated.getAnnotation(MpregFunction.class);
         if (function == null) {
             return Optional.empty();
@@ -107,7 +109,7 @@ public final class ServedMethods {
                             + "', should be a duration such as 30s or 10m");
         }
         return MethodSignature.ofFunction(MpregFunction.class, method, problems)
-                .map(signature -> new FunctionMethod(bean, signature, function));
+                .map(signature -> new FunctionMethod(bean, guard, signature, function));
     }
 
     private static void checkFunction(MpregFunction function) {
@@ -142,7 +144,7 @@ public final class ServedMethods {
     }
 
     private Optional<ServedMethod> subscriber(
-            Bean<?> bean, AnnotatedMethod<?> annotated, Method method) {
+            Bean<?> bean, MethodGuard guard, AnnotatedMethod<?> annotated, Method method) {
         MpregSubscribe subscribe = annotated.getAnnotation(MpregSubscribe.class);
         if (subscribe == null) {
             return Optional.empty();
@@ -167,11 +169,15 @@ public final class ServedMethods {
                     "keyHeader has no effect unless onSlow is COALESCE; set that, or remove it");
         }
         return MethodSignature.ofReceiver(MpregSubscribe.class, Message.class, method, problems)
-                .map(signature -> new SubscriberMethod(bean, signature, subscribe));
+                .map(signature -> new SubscriberMethod(bean, guard, signature, subscribe));
     }
 
     private Optional<ServedMethod> consumer(
-            Bean<?> bean, AnnotatedType<?> type, AnnotatedMethod<?> annotated, Method method) {
+            Bean<?> bean,
+            MethodGuard guard,
+            AnnotatedType<?> type,
+            AnnotatedMethod<?> annotated,
+            Method method) {
         MpregConsumer consumer = annotated.getAnnotation(MpregConsumer.class);
         if (consumer == null) {
             if (annotated.isAnnotationPresent(MpregTransactions.class)
@@ -195,6 +201,7 @@ public final class ServedMethods {
                         signature ->
                                 new ConsumerMethod(
                                         bean,
+                                        guard,
                                         signature,
                                         consumer,
                                         new ConsumerTransaction(
@@ -206,8 +213,8 @@ public final class ServedMethods {
      *
      * @param name the readable name of the method
      */
-    public void inspect(ObserverMethod<?> observer, String name) {
-        TopicObserver.of(observer)
+    public void inspect(ObserverMethod<?> observer, String name, MethodGuard guard) {
+        TopicObserver.of(observer, guard)
                 .ifPresent(
                         found -> {
                             observers.add(found);
@@ -238,7 +245,8 @@ public final class ServedMethods {
     /** Registers the methods as soon as there is a node. */
     public void start(BeanManager manager, NodeTracker node) {
         RequestScope requests = new RequestScope(manager);
-        observers.forEach(observer -> receivers.add(observer.tracked(requests, running)));
+        observers.forEach(
+                observer -> receivers.add(observer.tracked(requests, running, node.callers())));
         for (ServedMethod served : found) {
             BeanInvoker invoker =
                     BeanInvoker.of(manager, served.bean(), served.signature().method(), requests)

@@ -5,6 +5,9 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Subscription;
@@ -12,7 +15,8 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.enterprise.inject.spi.Bean;
 
 /** A method with {@link MpregSubscribe}. */
-record SubscriberMethod(Bean<?> bean, MethodSignature signature, MpregSubscribe annotation)
+record SubscriberMethod(
+        Bean<?> bean, MethodGuard guard, MethodSignature signature, MpregSubscribe annotation)
         implements ServedMethod {
 
     @Override
@@ -39,20 +43,31 @@ record SubscriberMethod(Bean<?> bean, MethodSignature signature, MpregSubscribe 
                                 .<Object>subscribe(
                                         id.map(spec::id).orElse(spec),
                                         payload.type(),
-                                        message -> deliver(message, payload, invoker, running)));
+                                        message ->
+                                                deliver(
+                                                        message,
+                                                        payload,
+                                                        invoker,
+                                                        running,
+                                                        node.callers())));
     }
 
-    private static void deliver(
+    private void deliver(
             Message<Object> message,
             MethodSignature.PayloadParameter payload,
             BeanInvoker invoker,
-            CallsInFlight running)
+            CallsInFlight running,
+            Callers callers)
             throws Exception {
         if (!running.enter()) {
             return;
         }
         try {
-            invoker.call(payload.whole() ? message : message.body());
+            Identity sender = guard.admit(message.headers(), callers);
+            guard.call(
+                    sender,
+                    callers,
+                    () -> invoker.call(payload.whole() ? message : message.body()));
         } finally {
             running.leave();
         }

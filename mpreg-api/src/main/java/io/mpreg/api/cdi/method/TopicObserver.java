@@ -4,6 +4,9 @@ import io.mpreg.api.Message;
 import io.mpreg.api.cdi.client.InjectedTopics;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -15,22 +18,28 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An observer method with {@link OnTopic}.
  *
  * @param observer the method
+ * @param guard its security annotations
  * @param annotation the annotation with the pattern
  * @param type the type that payloads are converted to
  * @param whole whether it observes whole messages instead of payloads
  */
 record TopicObserver(
-        ObserverMethod<Object> observer, OnTopic annotation, Type type, boolean whole) {
+        ObserverMethod<Object> observer,
+        MethodGuard guard,
+        OnTopic annotation,
+        Type type,
+        boolean whole) {
 
     /** Wraps an observer if its event parameter has the annotation. */
     @SuppressWarnings("unchecked") // events are converted to the observed type
-    static Optional<TopicObserver> of(ObserverMethod<?> observer) {
+    static Optional<TopicObserver> of(ObserverMethod<?> observer, MethodGuard guard) {
         return observer.getObservedQualifiers().stream()
                 .filter(OnTopic.class::isInstance)
                 .map(OnTopic.class::cast)
@@ -41,13 +50,15 @@ record TopicObserver(
                             boolean whole = MethodSignature.erased(observed) == Message.class;
                             return new TopicObserver(
                                     (ObserverMethod<Object>) observer,
+                                    guard,
                                     annotation,
                                     whole ? MethodSignature.argument(observed) : observed,
                                     whole);
                         });
     }
 
-    TrackedRegistration<Subscription> tracked(RequestScope requests, CallsInFlight running) {
+    TrackedRegistration<Subscription> tracked(
+            RequestScope requests, CallsInFlight running, Callers callers) {
         return InjectedTopics.tracked(
                 SubscriptionSpec.of(annotation.value()),
                 type,
@@ -56,11 +67,13 @@ record TopicObserver(
                         return;
                     }
                     try {
-                        requests.call(
+                        Identity sender = guard.admit(message.headers(), callers);
+                        Callable<?> notify =
                                 () -> {
                                     observer.notify(new TopicEvent(event(message), this));
                                     return null;
-                                });
+                                };
+                        guard.call(sender, callers, () -> requests.call(notify));
                     } finally {
                         running.leave();
                     }

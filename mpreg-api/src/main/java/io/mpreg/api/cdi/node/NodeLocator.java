@@ -57,7 +57,8 @@ final class NodeLocator implements AutoCloseable {
                 application.name(),
                 node.info().node());
         return new AttachedNode(
-                node.client(application.name(), application.codec(), application.context()),
+                node.as(application.settings().identity().own())
+                        .client(application.name(), application.codec(), application.context()),
                 Attachment.SHARED,
                 Optional.of(node));
     }
@@ -85,6 +86,7 @@ final class NodeLocator implements AutoCloseable {
                 connected(
                         MpregClients.bridge(
                                 application.name(),
+                                application.settings().identity().own(),
                                 new ApplicationCodec.Unbound(application.codec()),
                                 application.threads()),
                         Attachment.BRIDGED));

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.spi.Bridge;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.ConnectionState;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,6 +44,7 @@ public final class NodeTracker implements AutoCloseable {
     private volatile boolean closed;
     private volatile @Nullable Application application;
     private @Nullable NodeLocator locator;
+    private volatile @Nullable CallerClients callerClients;
 
     /**
      * Creates a tracker.
@@ -59,6 +62,18 @@ public final class NodeTracker implements AutoCloseable {
 
     /** Returns the node, waiting a bounded time for one. */
     public AttachedNode attach() {
+        AttachedNode own = attachOwn();
+        return Objects.requireNonNull(callerClients).acting(own);
+    }
+
+    /** Returns the callers of the application's threads. */
+    public Callers callers() {
+        application();
+        return Objects.requireNonNull(callerClients).callers();
+    }
+
+    /* Registrations outlive a call, so they never belong to its caller. */
+    private AttachedNode attachOwn() {
         AttachedNode now = attached.get();
         return now != null ? now : awaitNode();
     }
@@ -104,12 +119,12 @@ public final class NodeTracker implements AutoCloseable {
     /** Registers with the current node now, and with every node that replaces it. */
     public <R extends Registration> TrackedRegistration<R> register(
             TrackedRegistration<R> tracked) {
-        attach();
+        attachOwn();
         registrations.add(tracked);
         try {
             boolean placed = false;
             while (!placed) {
-                placed = tracked.registerWith(attach(), this::isCurrent);
+                placed = tracked.registerWith(attachOwn(), this::isCurrent);
             }
         } catch (RuntimeException e) {
             forget(tracked);
@@ -151,6 +166,7 @@ public final class NodeTracker implements AutoCloseable {
             }
             Application here = capture.get();
             locator = new NodeLocator(here);
+            callerClients = new CallerClients(here);
             observers.add(NodeRegistry.onChange(this::nodeChanged));
             observers.add(Bridge.onPublished(this::nodeChanged));
             application = here;
@@ -189,6 +205,7 @@ public final class NodeTracker implements AutoCloseable {
         AttachedNode now = attached.get();
         if (isReplaced(now)) {
             attached.compareAndSet(now, null);
+            Objects.requireNonNull(callerClients).forget();
         }
         if (closed) {
             return;
@@ -304,6 +321,7 @@ public final class NodeTracker implements AutoCloseable {
         registrations.close(!isDirect());
         AttachedNode last = attached.getAndSet(null);
         if (open != null) {
+            Objects.requireNonNull(callerClients).close();
             open.close();
         }
         if (last != null && used != null) {

@@ -9,6 +9,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.client.RegistrationHandle;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.IdentitySettings;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.codec.Codecs;
@@ -78,7 +79,8 @@ class NodeTrackerTest {
                                     new ApplicationSettings(
                                             Optional.empty(),
                                             Duration.ofMillis(1),
-                                            TransactionSettings.DEFAULTS),
+                                            TransactionSettings.DEFAULTS,
+                                            IdentitySettings.NONE),
                                     threads,
                                     Runnable::run,
                                     Codecs.standard(getClass().getClassLoader())));

@@ -7,6 +7,7 @@ import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -185,6 +186,12 @@ final class CommandRun implements Attempt.Listener {
         Provider last = Objects.requireNonNull(provider);
         if (reservation != null && end instanceof AttemptEnd.Returned returned) {
             reservation.keep(returned.value());
+        }
+        if (end instanceof AttemptEnd.Denied denied) {
+            var unused =
+                    owner.caller
+                            .permissions()
+                            .deny(Action.CALL, invocation.function(), denied.message());
         }
         if (end instanceof AttemptEnd.Lost) {
             last.health().failed();

@@ -5,19 +5,19 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 
-/** A request that a ticket has authenticated instead of the container. */
-final class TicketRequest extends SessionlessRequest {
+/** A request whose principal is the {@link User} that the filter has admitted. */
+final class UserRequest extends SessionlessRequest {
 
     private final User user;
 
-    TicketRequest(HttpServletRequest request, User user) {
+    UserRequest(HttpServletRequest request, User user) {
         super(request);
         this.user = user;
     }
 
     @Override
     public @Nullable Principal getUserPrincipal() {
-        return user.isAnonymous() ? null : user::name;
+        return user.isAnonymous() ? null : user;
     }
 
     @Override

@@ -1,0 +1,49 @@
+package io.mpreg.it.contract.security;
+
+import static org.awaitility.Awaitility.await;
+
+import io.mpreg.it.contract.Artefacts;
+import io.mpreg.it.contract.Protocol;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.ArquillianExtension;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** An open node says so, and serves clients whatever token they bring. */
+@ExtendWith(ArquillianExtension.class)
+public class OpenNodeIT {
+    @Deployment(testable = false)
+    public static EnterpriseArchive mpreg() {
+        return Artefacts.configured("mpreg.node.id=open");
+    }
+
+    @Test
+    void saysThatItIsOpenAndWhereItListens() {
+        await().atMost(Duration.ofSeconds(30))
+                .until(
+                        () -> {
+                            String log =
+                                    Files.readString(Path.of(System.getProperty("mpreg.test.log")));
+                            String own =
+                                    log.substring(
+                                            Math.max(0, log.lastIndexOf("node open of cluster")));
+                            return own.contains("it is open: anyone")
+                                    && own.contains("listens on the loopback address only");
+                        });
+    }
+
+    @Test
+    void servesClientsThatBringCredentials() throws Exception {
+        for (String authorization : List.of(Users.basic("bob"), "Other scheme", "Bearer its-own")) {
+            try (Protocol client = Users.session(authorization)) {
+                client.ok("ping", Map.of());
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.mpreg.it.contract.security;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.it.contract.Artefacts;
+import io.mpreg.it.contract.Protocol;
+import io.mpreg.wire.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.WebSocketHandshakeException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.ArquillianExtension;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Tries every operation in every role on a secured node without rules, prints the table, writes it
+ * to {@code target/roles.md} and compares it with {@code roles.txt}.
+ */
+@ExtendWith(ArquillianExtension.class)
+public class RoleTableIT {
+    private static final List<String> ROLES =
+            List.of("anonymous", "none", "client", "viewer", "operator", "admin", "public-page");
+
+    /** A request with its expected outcome for each role. */
+    private record Row(String label, List<String> expected, String fields) {
+        String op() {
+            return label.split(" ", 2)[0];
+        }
+    }
+
+    @Deployment(testable = false)
+    public static EnterpriseArchive mpreg() {
+        return Artefacts.configured(
+                """
+                mpreg.transport.secured=true
+                mpreg.security.public-page.subscribe=listed.#
+                mpreg.security.public-page.call=mpreg.echo
+                mpreg.security.public-page.rate=1000
+                mpreg.security.public-page.user-rate=1000
+                """);
+    }
+
+    @Test
+    void coversEveryOperationOfTheNode() throws Exception {
+        try (Protocol admin = Users.session(Users.basic("ann"))) {
+            Map<?, ?> operations =
+                    requireNonNull(
+                            (Map<?, ?>) admin.ok("security.rules", Map.of()).get("operations"));
+            assertThat(rows()).<Object>extracting(Row::op).containsAll(operations.keySet());
+        }
+    }
+
+    @Test
+    void everyRoleMayDoWhatTheManualPromises() throws Exception {
+        List<Row> rows = rows();
+        List<List<String>> columns = new ArrayList<>();
+        for (String role : ROLES) {
+            columns.add(
+                    role.equals("anonymous")
+                            ? Collections.nCopies(rows.size(), anonymous())
+                            : observe(role, rows));
+        }
+        List<String> table =
+                new ArrayList<>(
+                        List.of(line("operation", ROLES), "|---".repeat(ROLES.size() + 1) + "|"));
+        List<String> unexpected = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            int row = i;
+            List<String> cells = columns.stream().map(column -> column.get(row)).toList();
+            table.add(line(rows.get(i).label(), cells));
+            if (!cells.equals(rows.get(i).expected())) {
+                unexpected.add(rows.get(i) + " is " + cells);
+            }
+        }
+        table.forEach(System.out::println);
+        Files.write(Path.of("target", "roles.md"), table);
+        assertThat(unexpected).isEmpty();
+    }
+
+    /** Returns the status of a handshake without credentials, which every operation needs. */
+    private static String anonymous() {
+        try {
+            Protocol.connect().close();
+            return "connects";
+        } catch (CompletionException e) {
+            return String.valueOf(
+                    requireNonNull((WebSocketHandshakeException) e.getCause())
+                            .getResponse()
+                            .statusCode());
+        }
+    }
+
+    private static List<String> observe(String role, List<Row> rows) throws Exception {
+        String[] roles = role.equals("none") ? new String[0] : new String[] {"mpreg-" + role};
+        String theirs = "theirs-" + role;
+        try (Protocol user = Users.session(Users.bearer(role, 600, roles));
+                Protocol other = Users.session(Users.bearer(theirs, 600))) {
+            other.ok("queue.create", Map.of("queue", theirs));
+            other.ok("cache.region", Map.of("region", theirs, "mode", "REPLICATED"));
+            other.ok("rpc.register", Map.of("function", theirs));
+            other.ok(
+                    "rpc.submit",
+                    Map.of(
+                            "requestId",
+                            theirs,
+                            "commands",
+                            List.of(Map.of("name", "c", "function", theirs))));
+            other.push();
+            other.ok(
+                    "rpc.call",
+                    Map.of(
+                            "requestId",
+                            "done-" + theirs,
+                            "delivery",
+                            "AT_LEAST_ONCE",
+                            "commands",
+                            List.of(
+                                    Map.of(
+                                            "name",
+                                            "c",
+                                            "function",
+                                            "mpreg.echo",
+                                            "args",
+                                            List.of(1)))));
+            String session = String.valueOf(other.ok("hello", Map.of()).get("session"));
+            List<String> cells = new ArrayList<>();
+            for (Row row : rows) {
+                String fields =
+                        row.fields()
+                                .replace("THEIRS", theirs)
+                                .replace("OWN", "own-" + role)
+                                .replace("SESSION", session);
+                cells.add(outcome(user.request(row.op(), parse(fields))));
+            }
+            return cells;
+        } finally {
+            try (Protocol admin = Users.session(Users.basic("ann"))) {
+                admin.request("rpc.cancel", Map.of("requestId", theirs));
+                admin.request("queue.delete", Map.of("queue", theirs));
+            }
+        }
+    }
+
+    private static String outcome(Map<String, Object> reply) {
+        String code = String.valueOf(reply.getOrDefault("code", "yes"));
+        return code.equals(ErrorCode.FORBIDDEN.id()) ? "no" : code.replace("MPREG-", "");
+    }
+
+    @SuppressWarnings("unchecked") // the fields are a JSON object
+    private static Map<String, ?> parse(String fields) {
+        return (Map<String, ?>) requireNonNull(Json.parse(fields.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String line(String first, List<String> cells) {
+        return "| " + first + " | " + String.join(" | ", cells) + " |";
+    }
+
+    private static List<Row> rows() throws IOException {
+        try (InputStream in = RoleTableIT.class.getResourceAsStream("/roles.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(" *\\| *", 3))
+                    .map(cells -> new Row(cells[0], List.of(cells[1].split(" +")), cells[2]))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.mpreg.api.cdi.config;
+
+import io.mpreg.api.spi.Identity;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The user as whom an application in the node's server acts.
+ *
+ * @param own the configured identity of the application
+ * @param actsAsCaller whether a thread that has a caller acts as that caller instead
+ */
+public record IdentitySettings(Identity own, boolean actsAsCaller) {
+    static final String USER = "mpreg.client.identity";
+    static final String ROLES = "mpreg.client.roles";
+    static final String ACT_AS = "mpreg.client.act-as";
+    static final List<String> KEYS = List.of(USER, ROLES, ACT_AS);
+
+    /** The default: the application has no user. */
+    public static final IdentitySettings NONE = new IdentitySettings(Identity.NONE, false);
+
+    static IdentitySettings read(Function<String, Optional<String>> text, Set<String> problems) {
+        String user = text.apply(USER).orElse("");
+        Set<String> roles =
+                Arrays.stream(text.apply(ROLES).orElse("").split(","))
+                        .map(String::strip)
+                        .filter(role -> !role.isEmpty())
+                        .collect(Collectors.toSet());
+        String actAs = text.apply(ACT_AS).orElse("application");
+        boolean caller = actAs.equalsIgnoreCase("caller");
+        if (!caller && !actAs.equalsIgnoreCase("application")) {
+            problems.add(ACT_AS + " is '" + actAs + "', should be application or caller");
+        }
+        if (user.isEmpty() && !roles.isEmpty()) {
+            problems.add(ROLES + " needs " + USER + ", the name of the user who has them");
+        }
+        if (text.apply(ApplicationSettings.URL).isPresent() && (caller || !user.isEmpty())) {
+            problems.add(
+                    (caller ? ACT_AS : USER)
+                            + " and "
+                            + ApplicationSettings.URL
+                            + " exclude each other: a connection acts as the user of its credentials");
+        }
+        return new IdentitySettings(new Identity(user, roles), caller);
+    }
+}

@@ -1,0 +1,126 @@
+package io.mpreg.web.security;
+
+import io.mpreg.api.cdi.security.ServerSecurity;
+import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.ejb.session.User;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.Principal;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Asks the container for the user of a request, with the node's roles and those of applications.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ContainerUsers {
+    /** Roles travel with every message, so a user with more groups needs them listed. */
+    static final int MAX_UNLISTED_ROLES = 32;
+
+    private static final String SET_COOKIE = "Set-Cookie";
+    private static final Logger LOG = System.getLogger(ContainerUsers.class.getName());
+
+    private final SessionPort port;
+    private final ServerSecurity server;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    ContainerUsers(SessionPort port, ServerSecurity server) {
+        this.port = port;
+        this.server = server;
+    }
+
+    /** Returns the user that the container knows already. */
+    User known(HttpServletRequest request, Optional<Instant> expiry) {
+        Principal principal = request.getUserPrincipal();
+        if (principal == null) {
+            return User.ANONYMOUS;
+        }
+        Set<String> roles = applicationRoles(request);
+        User.NODE_ROLES.stream().filter(request::isUserInRole).forEach(roles::add);
+        return new User(principal.getName(), roles, TokenExpiry.of(principal).or(() -> expiry));
+    }
+
+    private Set<String> applicationRoles(HttpServletRequest request) {
+        Set<String> roles = new HashSet<>(server.caller().roles());
+        // The deployment may bind the node's roles to other groups than those of the same name.
+        User.NODE_ROLES.forEach(roles::remove);
+        Set<String> listed = port.listedRoles();
+        if (!listed.isEmpty()) {
+            roles.retainAll(listed);
+            listed.stream().filter(request::isUserInRole).forEach(roles::add);
+        } else if (roles.size() > MAX_UNLISTED_ROLES) {
+            if (!warned.getAndSet(true)) {
+                LOG.log(
+                        Level.WARNING,
+                        "users in more than {0} groups have only the roles of MPREG; list the"
+                                + " roles that applications need in mpreg.security.roles",
+                        MAX_UNLISTED_ROLES);
+            }
+            roles.clear();
+        }
+        return roles;
+    }
+
+    /** Authenticates a request; the result is anonymous if its credentials are not accepted. */
+    User authenticate(
+            HttpServletRequest request, HttpServletResponse response, Optional<Instant> expiry) {
+        try {
+            Optional<ServerSecurity.Login> owner =
+                    certificates(request)
+                            .filter(chain -> port.settings().certificates() && expiry.isEmpty())
+                            .flatMap(server::loginByCertificate);
+            if (owner.isPresent()) {
+                return (User)
+                        Objects.requireNonNull(owner.get().call(() -> known(request, expiry)));
+            }
+            if (!request.authenticate(response)) {
+                return User.ANONYMOUS;
+            }
+            if (request.isSecure()) {
+                secureCookies(response);
+            }
+            return known(request, expiry);
+        } catch (Exception e) {
+            // WildFly throws an unchecked exception for credentials that it cannot decode.
+            LOG.log(Level.DEBUG, "the container refused to authenticate", e);
+            return User.ANONYMOUS;
+        }
+    }
+
+    /** Returns the client's certificate chain, which TLS has verified. */
+    static Optional<X509Certificate[]> certificates(HttpServletRequest request) {
+        return request.isSecure()
+                        && request.getAttribute("jakarta.servlet.request.X509Certificate")
+                                instanceof X509Certificate[] chain
+                        && chain.length > 0
+                ? Optional.of(chain)
+                : Optional.empty();
+    }
+
+    /** Keeps the server's sign-on cookie off connections without TLS. */
+    private static void secureCookies(HttpServletResponse response) {
+        boolean first = true;
+        for (String cookie : List.copyOf(response.getHeaders(SET_COOKIE))) {
+            String secure =
+                    cookie.toLowerCase(Locale.ROOT).contains("; secure")
+                            ? cookie
+                            : cookie + "; Secure";
+            if (first) {
+                response.setHeader(SET_COOKIE, secure);
+            } else {
+                response.addHeader(SET_COOKIE, secure);
+            }
+            first = false;
+        }
+    }
+}
