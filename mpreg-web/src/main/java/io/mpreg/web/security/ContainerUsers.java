@@ -51,7 +51,7 @@ final class ContainerUsers {
     }
 
     private Set<String> applicationRoles(HttpServletRequest request) {
-        Set<String> roles = new HashSet<>(server.caller().roles());
+        Set<String> roles = new HashSet<>(server.groupsOfRequest());
         // The deployment may bind the node's roles to other groups than those of the same name.
         User.NODE_ROLES.forEach(roles::remove);
         Set<String> listed = port.listedRoles();

@@ -10,6 +10,7 @@ import java.util.Set;
 
 /** WildFly's security context: ad hoc identities in the security domain of the application. */
 final class ElytronSecurity implements ServerSecurity {
+    private static final String REQUEST = "servlet.handlers.ServletRequestContext";
     private static final String DOMAIN = "auth.server.SecurityDomain";
     private static final String IDENTITY = "auth.server.SecurityIdentity";
 
@@ -37,21 +38,51 @@ final class ElytronSecurity implements ServerSecurity {
         runAs = api.method(IDENTITY, "runAs", PrivilegedAction.class);
     }
 
-    /* Loads Elytron's public module itself, so that applications need not depend on it. */
     static Optional<ServerSecurity> find() {
         try {
-            VendorApi modules =
-                    new VendorApi(ClassLoader.getSystemClassLoader(), "org.jboss.modules.");
-            Object boot = modules.method("Module", "getBootModuleLoader").invoke(null);
-            Object elytron =
-                    modules.method("ModuleLoader", "loadModule", String.class)
-                            .invoke(boot, "org.wildfly.security.elytron");
-            ClassLoader loader =
-                    (ClassLoader) modules.method("Module", "getClassLoader").invoke(elytron);
-            return Optional.of(new ElytronSecurity(new VendorApi(loader, "org.wildfly.security.")));
+            return Optional.of(
+                    new ElytronSecurity(
+                            module("org.wildfly.security.elytron", "org.wildfly.security.")));
         } catch (ReflectiveOperationException anotherServer) {
             return Optional.empty();
         }
+    }
+
+    /* Loads a public module of the server, so that applications need not depend on it. */
+    private static VendorApi module(String name, String prefix)
+            throws ReflectiveOperationException {
+        VendorApi modules = new VendorApi(ClassLoader.getSystemClassLoader(), "org.jboss.modules.");
+        Object boot = modules.method("Module", "getBootModuleLoader").invoke(null);
+        Object module =
+                modules.method("ModuleLoader", "loadModule", String.class).invoke(boot, name);
+        return new VendorApi(
+                (ClassLoader) modules.method("Module", "getClassLoader").invoke(module), prefix);
+    }
+
+    /* Authentication within a request changes Undertow's account, but not the thread's identity. */
+    @Override
+    public Set<String> groupsOfRequest() {
+        try {
+            VendorApi web = module("io.undertow.servlet", "io.undertow.");
+            Object request = web.method(REQUEST, "requireCurrent").invoke(null);
+            Object exchange = web.method(REQUEST, "getExchange").invoke(request);
+            Object context =
+                    web.method("server.HttpServerExchange", "getSecurityContext").invoke(exchange);
+            Object account =
+                    web.method("security.api.SecurityContext", "getAuthenticatedAccount")
+                            .invoke(context);
+            return account == null
+                    ? Set.of()
+                    : names(web.method("security.idm.Account", "getRoles").invoke(account));
+        } catch (ReflectiveOperationException e) {
+            throw VendorApi.failure("getRoles", e);
+        }
+    }
+
+    private static Set<String> names(Object roles) {
+        Set<String> names = new HashSet<>();
+        ((Iterable<?>) roles).forEach(role -> names.add((String) role));
+        return names;
     }
 
     @Override
@@ -61,9 +92,10 @@ final class ElytronSecurity implements ServerSecurity {
         if (identity == null || (Boolean) VendorApi.get(isAnonymous, identity)) {
             return Identity.NONE;
         }
-        Set<String> names = new HashSet<>();
-        ((Iterable<?>) VendorApi.get(roles, identity)).forEach(role -> names.add((String) role));
-        return new Identity(((Principal) VendorApi.get(principal, identity)).getName(), names);
+
+        return new Identity(
+                ((Principal) VendorApi.get(principal, identity)).getName(),
+                names(VendorApi.get(roles, identity)));
     }
 
     @Override

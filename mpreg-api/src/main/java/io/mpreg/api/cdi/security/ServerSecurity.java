@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.security;
 import io.mpreg.api.spi.Identity;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,11 @@ public interface ServerSecurity {
 
     /** Returns the caller of this thread, with the names of its groups as roles. */
     Identity caller();
+
+    /** Returns the groups of the user that this thread's HTTP request has just authenticated. */
+    default Set<String> groupsOfRequest() {
+        return caller().roles();
+    }
 
     /** Logs in a user whom the node has authenticated. */
     Login login(Identity user);

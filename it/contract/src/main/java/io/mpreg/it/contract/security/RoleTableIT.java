@@ -113,6 +113,8 @@ public class RoleTableIT {
             other.ok(
                     "rpc.submit",
                     Map.of(
+                            "progress",
+                            true,
                             "requestId",
                             theirs,
                             "commands",
@@ -142,7 +144,12 @@ public class RoleTableIT {
                                 .replace("THEIRS", theirs)
                                 .replace("OWN", "own-" + role)
                                 .replace("SESSION", session);
-                cells.add(outcome(user.request(row.op(), parse(fields))));
+                Map<String, Object> reply = user.request(row.op(), parse(fields));
+                boolean hidden =
+                        row.op().equals("rpc.monitor")
+                                && reply.get("code") == null
+                                && reply.get("progress") == null;
+                cells.add(hidden ? "void" : outcome(reply));
             }
             return cells;
         } finally {
