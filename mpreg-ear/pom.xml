@@ -50,6 +50,7 @@
             <security-role><role-name>mpreg-operator</role-name></security-role>
             <security-role><role-name>mpreg-viewer</role-name></security-role>
             <security-role><role-name>mpreg-client</role-name></security-role>
+            <security-role><role-name>mpreg-public-page</role-name></security-role>
           </security>
           <modules>
             <ejbModule>

@@ -106,4 +106,7 @@
   <security-role>
     <role-name>mpreg-client</role-name>
   </security-role>
+  <security-role>
+    <role-name>mpreg-public-page</role-name>
+  </security-role>
 </web-app>

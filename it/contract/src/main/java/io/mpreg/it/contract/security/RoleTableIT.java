@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Protocol;
 import io.mpreg.wire.json.Json;
@@ -13,10 +15,12 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -105,6 +109,11 @@ public class RoleTableIT {
     private static List<String> observe(String role, List<Row> rows) throws Exception {
         String[] roles = role.equals("none") ? new String[0] : new String[] {"mpreg-" + role};
         String theirs = "theirs-" + role;
+        String ulid =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC())
+                        .nextId()
+                        .toString()
+                        .substring(0, 25);
         try (Protocol user = Users.session(Users.bearer(role, 600, roles));
                 Protocol other = Users.session(Users.bearer(theirs, 600))) {
             other.ok("queue.create", Map.of("queue", theirs));
@@ -120,6 +129,22 @@ public class RoleTableIT {
                             "commands",
                             List.of(Map.of("name", "c", "function", theirs))));
             other.push();
+            for (int i = 0; i < 2; i++) {
+                other.ok(
+                        "transaction.prepare",
+                        Map.of(
+                                "transaction",
+                                ulid + i,
+                                "operations",
+                                List.of(
+                                        Map.of(
+                                                "operation",
+                                                ulid + (8 + i),
+                                                "kind",
+                                                "PUBLISH",
+                                                "target",
+                                                "a"))));
+            }
             other.ok(
                     "rpc.call",
                     Map.of(
@@ -143,7 +168,8 @@ public class RoleTableIT {
                         row.fields()
                                 .replace("THEIRS", theirs)
                                 .replace("OWN", "own-" + role)
-                                .replace("SESSION", session);
+                                .replace("SESSION", session)
+                                .replace("ULID", ulid);
                 Map<String, Object> reply = user.request(row.op(), parse(fields));
                 boolean hidden =
                         row.op().equals("rpc.monitor")
@@ -154,14 +180,20 @@ public class RoleTableIT {
             return cells;
         } finally {
             try (Protocol admin = Users.session(Users.basic("ann"))) {
+                for (int i = 0; i < 2; i++) {
+                    admin.request("transaction.rollback", Map.of("transaction", ulid + i));
+                }
                 admin.request("rpc.cancel", Map.of("requestId", theirs));
                 admin.request("queue.delete", Map.of("queue", theirs));
             }
         }
     }
 
-    private static String outcome(Map<String, Object> reply) {
-        String code = String.valueOf(reply.getOrDefault("code", "yes"));
+    private static String outcome(Map<?, ?> reply) {
+        if (reply.get("refused") instanceof List<?> refused && !refused.isEmpty()) {
+            return outcome((Map<?, ?>) refused.get(0));
+        }
+        String code = Objects.toString(reply.get("code"), "yes");
         return code.equals(ErrorCode.FORBIDDEN.id()) ? "no" : code.replace("MPREG-", "");
     }
 

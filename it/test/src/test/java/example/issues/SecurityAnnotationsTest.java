@@ -1,4 +1,4 @@
-package io.mpreg.ejb.issues;
+package example.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
