@@ -13,6 +13,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.cache.CacheClients;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -74,6 +75,11 @@ final class NodeClient implements SessionClient {
     @Override
     public TopicClient topics() {
         return topics;
+    }
+
+    @Override
+    public Optional<Cluster> cluster() {
+        return systems.cluster();
     }
 
     @Override

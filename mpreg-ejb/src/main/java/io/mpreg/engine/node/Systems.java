@@ -191,6 +191,7 @@ final class Systems implements AutoCloseable {
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
         rpc.join(members, monitor::gauge);
+        MembershipEvents.register(this, members);
         members.start();
     }
 

@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.route.MessageKind;
@@ -22,6 +23,11 @@ public interface SessionClient extends MpregClient {
 
     /** Returns the permissions under which this client acts. */
     Permissions permissions();
+
+    /** Returns the cluster; empty for a node that is configured to be alone. */
+    default Optional<Cluster> cluster() {
+        return Optional.empty();
+    }
 
     /** Returns a burst, which groups consecutive publications of this session. */
     Burst burst();
