@@ -57,7 +57,7 @@ final class CallerClients implements AutoCloseable {
         return caller.isNone() ? own : of(caller, own);
     }
 
-    private synchronized AttachedNode of(Identity caller, AttachedNode own) {
+    synchronized AttachedNode of(Identity caller, AttachedNode own) {
         AttachedNode known = clients.get(caller);
         if (known != null && known.node().equals(own.node())) {
             return known;

@@ -8,6 +8,7 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.spi.Bridge;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.RemoteMpregClient;
@@ -64,6 +65,18 @@ public final class NodeTracker implements AutoCloseable {
     public AttachedNode attach() {
         AttachedNode own = attachOwn();
         return Objects.requireNonNull(callerClients).acting(own);
+    }
+
+    /** Returns the user as whom this thread acts; none for the application itself. */
+    public Identity actor() {
+        return callers().actsAsCaller() ? callers().current() : Identity.NONE;
+    }
+
+    /** Returns the client of an earlier {@link #actor}, waiting a bounded time for a node. */
+    public MpregClient clientOf(Identity actor) {
+        AttachedNode own = attachOwn();
+        return (actor.isNone() ? own : Objects.requireNonNull(callerClients).of(actor, own))
+                .client();
     }
 
     /** Returns the callers of the application's threads. */

@@ -177,7 +177,7 @@ final class Database {
             ensure(
                     connection,
                     "MPREG_OUTBOX",
-                    "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, BODY");
+                    "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, CALLER, BODY");
             ensure(connection, "MPREG_INBOX", "ID, RECEIVER, EXPIRES");
             return source;
         } catch (SQLException e) {

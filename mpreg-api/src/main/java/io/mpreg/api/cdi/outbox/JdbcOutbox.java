@@ -1,6 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
-import io.mpreg.api.MpregClient;
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
@@ -8,11 +8,14 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -90,26 +93,26 @@ public final class JdbcOutbox {
      * @throws MpregException if the database fails, or if the node is reachable and would never
      *     accept the operation
      */
-    public void add(DeferredOperation operation) {
+    public void add(Identity caller, DeferredOperation operation) {
         try {
-            reachable().ifPresent(client -> client.check(operation));
+            reachable(caller).ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
             if (OutboxRelay.isFinal(e)) {
                 throw e;
             }
             leaveToRelay(e);
         }
-        database.joined(connection -> table.insert(connection, operation));
+        database.joined(connection -> table.insert(connection, caller, operation));
     }
 
     /**
      * Wakes the relay after a commit. Invalidations are also delivered here, so that the committing
      * thread reads no stale entry afterwards.
      */
-    public void committed(List<DeferredOperation> invalidations) {
+    public void committed(Identity caller, List<DeferredOperation> invalidations) {
         try {
             if (!invalidations.isEmpty()) {
-                reachable().ifPresent(client -> client.deliver(invalidations));
+                reachable(caller).ifPresent(client -> client.deliver(invalidations));
             }
         } catch (MpregException e) {
             leaveToRelay(e);
@@ -127,8 +130,10 @@ public final class JdbcOutbox {
         return database.joined(connection -> inbox.insert(connection, queue, group, messageId));
     }
 
-    private Optional<TransactionClient> reachable() {
-        return silent ? Optional.empty() : node.connectedClient().map(MpregClient::transactions);
+    private Optional<TransactionClient> reachable(Identity caller) {
+        return silent
+                ? Optional.empty()
+                : node.connectedClient().map(own -> node.clientOf(caller).transactions());
     }
 
     private void leaveToRelay(MpregException failure) {
@@ -144,10 +149,7 @@ public final class JdbcOutbox {
             nextRelease = now + HOLD_MS;
             relay.releaseHeld();
         }
-        boolean more =
-                node.connectedClient()
-                        .map(client -> relay.relay(client.transactions()))
-                        .orElse(false);
+        boolean more = node.connectedClient().isPresent() && relay.relay(this::deliver);
         if (more) {
             silent = false;
         }
@@ -162,6 +164,19 @@ public final class JdbcOutbox {
             reportStuck();
         }
         return more;
+    }
+
+    private Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations) {
+        if (caller.isNone() || node.callers().actsAsCaller()) {
+            return node.clientOf(caller).transactions().deliver(operations);
+        }
+        MpregException refusal =
+                MpregException.of(
+                        ErrorCode.FORBIDDEN,
+                        "the row has a CALLER, so only an application with mpreg.client.act-as=caller may send it");
+        Map<Ulid, MpregException> refusals = new HashMap<>();
+        operations.forEach(operation -> refusals.put(operation.id(), refusal));
+        return refusals;
     }
 
     private void reportStuck() {

@@ -4,8 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxTable.Row;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.api.transaction.TransactionClient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -51,6 +51,15 @@ final class OutboxRelay {
         this.table = table;
     }
 
+    /** The node, as the relay sees it. */
+    @FunctionalInterface
+    interface Receiver {
+        /**
+         * Delivers operations with the permissions of their sender, and returns the refusals by id.
+         */
+        Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations);
+    }
+
     /** Returns whether the node would refuse the operation again. */
     static boolean isFinal(MpregException refusal) {
         return FINAL.contains(refusal.code());
@@ -63,23 +72,34 @@ final class OutboxRelay {
     }
 
     /** Relays one batch, and returns whether there may be more. */
-    boolean relay(TransactionClient node) {
-        return held.size() < MAX_HELD
-                && database.local(
-                        connection -> {
-                            List<Row> due = table.due(connection, database.dialect(), held);
-                            table.delete(
-                                    connection,
-                                    deliver(connection, node, table.lock(connection, due)));
-                            return !due.isEmpty();
-                        });
+    boolean relay(Receiver node) {
+        return held.size() < MAX_HELD && database.local(connection -> relayBatch(connection, node));
     }
 
-    /** Returns the rows that the node has taken. */
-    private List<Row> deliver(Connection connection, TransactionClient node, List<Row> rows)
+    private boolean relayBatch(Connection connection, Receiver node) throws SQLException {
+        List<Row> due = table.due(connection, database.dialect(), held);
+        List<Row> locked = table.lock(connection, due);
+        List<Row> taken = new ArrayList<>();
+        int start = 0;
+        for (int end = 1; end <= locked.size(); end++) {
+            if (end == locked.size()
+                    || !locked.get(end).caller().equals(locked.get(start).caller())) {
+                taken.addAll(deliver(connection, node, locked.subList(start, end)));
+                start = end;
+            }
+        }
+        table.delete(connection, taken);
+        return !due.isEmpty();
+    }
+
+    /** Delivers rows of one caller, and returns those that the node has taken. */
+    private List<Row> deliver(Connection connection, Receiver node, List<Row> rows)
             throws SQLException {
         Map<Row, DeferredOperation> operations = new LinkedHashMap<>();
         for (Row row : rows) {
+            if (held.contains(row.destination())) {
+                continue;
+            }
             try {
                 operations.put(row, DeferredOperation.fromBytes(row.body()));
             } catch (MpregException e) {
@@ -90,23 +110,8 @@ final class OutboxRelay {
         if (operations.isEmpty()) {
             return taken;
         }
-        Map<Ulid, MpregException> refusals;
-        try {
-            refusals = node.deliver(List.copyOf(operations.values()));
-        } catch (MpregException e) {
-            if (e.code() != ErrorCode.PAYLOAD_TOO_LARGE) {
-                throw e;
-            }
-            // The request is too large for the connection, though its parts may fit.
-            for (Row row : operations.keySet()) {
-                if (operations.size() == 1) {
-                    setAside(connection, row, e);
-                } else if (!held.contains(row.destination())) {
-                    taken.addAll(deliver(connection, node, List.of(row)));
-                }
-            }
-            return taken;
-        }
+        Map<Ulid, MpregException> refusals =
+                node.deliver(rows.get(0).caller(), List.copyOf(operations.values()));
         for (Map.Entry<Row, DeferredOperation> entry : operations.entrySet()) {
             MpregException refusal = refusals.get(entry.getValue().id());
             if (refusal == null) {

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.Millis;
 import java.sql.Connection;
@@ -11,7 +12,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table {@code MPREG_OUTBOX}, as one application on one server sees it.
@@ -30,7 +34,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
 
     /** A committed operation in its stored form. */
     @SuppressWarnings("ArrayRecordComponent") // rows are never compared
-    record Row(long sequence, String destination, byte[] body) {}
+    record Row(long sequence, String destination, Identity caller, byte[] body) {}
 
     static String fitName(String name) {
         return fit(name, NAME_LENGTH);
@@ -40,10 +44,11 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         return text.substring(0, Math.min(length, text.length())).replace('\0', ' ');
     }
 
-    int insert(Connection connection, DeferredOperation operation) throws SQLException {
+    int insert(Connection connection, Identity caller, DeferredOperation operation)
+            throws SQLException {
         try (PreparedStatement insert =
                 connection.prepareStatement(
-                        "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, BODY) VALUES (?, ?, ?, ?, ?, ?)")) {
+                        "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, BODY, CALLER) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
             insert.setString(1, operation.id().toString());
             insert.setString(2, owner.application());
             insert.setString(3, owner.origin());
@@ -56,6 +61,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                                             : " " + operation.target())));
             insert.setLong(5, clock.millis());
             insert.setBytes(6, operation.toBytes());
+            insert.setString(7, caller.isNone() ? null : write(caller));
             return insert.executeUpdate();
         }
     }
@@ -63,7 +69,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
     /** Returns the oldest rows that are due, except those for the held destinations. */
     List<Row> due(Connection connection, Dialect dialect, Set<String> held) throws SQLException {
         String sql =
-                "SELECT SEQ, DESTINATION, BODY FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND (APPLICATION = ? AND ORIGIN = ? OR (APPLICATION = ? OR ORIGIN = ?) AND CREATED < ?)"
+                "SELECT SEQ, DESTINATION, CALLER, BODY FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND (APPLICATION = ? AND ORIGIN = ? OR (APPLICATION = ? OR ORIGIN = ?) AND CREATED < ?)"
                         + (held.isEmpty()
                                 ? ""
                                 : " AND DESTINATION NOT IN (?"
@@ -91,7 +97,12 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                 List<Row> rows = new ArrayList<>();
                 long bytes = 0;
                 while (bytes < BATCH_BYTES && result.next()) {
-                    Row row = new Row(result.getLong(1), result.getString(2), result.getBytes(3));
+                    Row row =
+                            new Row(
+                                    result.getLong(1),
+                                    result.getString(2),
+                                    read(result.getString(3)),
+                                    result.getBytes(4));
                     rows.add(row);
                     bytes += row.body().length;
                 }
@@ -157,5 +168,23 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
             }
             return statement.executeBatch();
         }
+    }
+
+    /** Returns the user and the roles, one on each line. */
+    private static String write(Identity caller) {
+        return Stream.concat(Stream.of(caller.user()), caller.roles().stream())
+                .map(name -> name.replace("%", "%25").replace("\n", "%0A"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static Identity read(@Nullable String caller) {
+        if (caller == null) {
+            return Identity.NONE;
+        }
+        List<String> names =
+                Stream.of(caller.split("\n", -1))
+                        .map(name -> name.replace("%0A", "\n").replace("%25", "%"))
+                        .toList();
+        return new Identity(names.get(0), Set.copyOf(names.subList(1, names.size())));
     }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import java.lang.reflect.Method;
@@ -184,20 +185,25 @@ public final class ApplicationTransactions {
     /** Adds an operation to the caller's transaction, after {@link #joins} has returned true. */
     public <T extends DeferredOperation> T defer(Function<DeferredOperations, T> create) {
         Jta service = Objects.requireNonNull(jta);
-        Parts known = parts();
-        T operation = create.apply(known.operations());
-        service.work(
-                        this,
-                        () ->
-                                known.outbox().isPresent()
-                                        ? new OutboxWork(known.outbox().get())
-                                        : new PreparedWork(
-                                                known.operations().nextId(),
-                                                node,
-                                                reports,
-                                                service::markForRollback))
-                .add(operation);
+        T operation = create.apply(parts().operations());
+        Identity caller = node.actor();
+        service.work(List.of(this, caller), () -> newWork(service, caller)).add(operation);
         return operation;
+    }
+
+    /**
+     * Creates the work of one caller, who may no longer be on the thread when the transaction ends.
+     */
+    private JoinedWork newWork(Jta service, Identity caller) {
+        Optional<JdbcOutbox> outbox = outbox();
+        return outbox.isPresent()
+                ? new OutboxWork(outbox.get(), caller)
+                : new PreparedWork(
+                        parts().operations().nextId(),
+                        caller,
+                        node,
+                        reports,
+                        service::markForRollback);
     }
 
     /**

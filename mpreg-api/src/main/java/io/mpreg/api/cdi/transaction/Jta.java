@@ -51,20 +51,18 @@ final class Jta {
         }
     }
 
-    /**
-     * Returns the work that an application has in the transaction, and registers it on first use.
-     */
-    JoinedWork work(Object application, Supplier<JoinedWork> create) {
+    /** Returns the work that an owner has in the transaction, and registers it on first use. */
+    JoinedWork work(Object owner, Supplier<JoinedWork> create) {
         if (isDoomed()) {
             throw cannotJoin("is marked for rollback or has timed out", null);
         }
         try {
-            if (registry.getResource(application) instanceof JoinedWork known) {
+            if (registry.getResource(owner) instanceof JoinedWork known) {
                 return known;
             }
             JoinedWork work = create.get();
             registry.registerInterposedSynchronization(new Completion(work));
-            registry.putResource(application, work);
+            registry.putResource(owner, work);
             return work;
         } catch (IllegalStateException e) {
             throw cannotJoin("is already ending", e);

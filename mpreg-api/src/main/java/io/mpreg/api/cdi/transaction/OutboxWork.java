@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,15 +15,17 @@ final class OutboxWork implements JoinedWork {
     private static final int MAX_INVALIDATIONS = 1000;
 
     private final JdbcOutbox outbox;
+    private final Identity caller;
     private final List<DeferredOperation> invalidations = new ArrayList<>();
 
-    OutboxWork(JdbcOutbox outbox) {
+    OutboxWork(JdbcOutbox outbox, Identity caller) {
+        this.caller = caller;
         this.outbox = outbox;
     }
 
     @Override
     public void add(DeferredOperation operation) {
-        outbox.add(operation);
+        outbox.add(caller, operation);
         if (operation instanceof DeferredOperation.Invalidate
                 && invalidations.size() < MAX_INVALIDATIONS) {
             invalidations.add(operation);
@@ -37,7 +40,7 @@ final class OutboxWork implements JoinedWork {
     @Override
     public void ended(Outcome outcome) {
         if (outcome == Outcome.COMMITTED) {
-            outbox.committed(invalidations);
+            outbox.committed(caller, invalidations);
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.JoinedWork.Outcome;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.TransactionClient;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,10 +36,10 @@ final class OutcomeReports {
         this.node = node;
     }
 
-    private record Report(Ulid transaction, Outcome outcome) {}
+    private record Report(Ulid transaction, Identity caller, Outcome outcome) {}
 
-    void report(Ulid transaction, Outcome outcome) {
-        Report report = new Report(transaction, outcome);
+    void report(Ulid transaction, Identity caller, Outcome outcome) {
+        Report report = new Report(transaction, caller, outcome);
         if (outcome == Outcome.UNKNOWN) {
             giveUp(report, "the server does not know whether it has committed");
         } else if (!send(report)) {
@@ -60,7 +60,8 @@ final class OutcomeReports {
     private boolean send(Report report) {
         try {
             Optional<TransactionClient> client =
-                    node.connectedClient().map(MpregClient::transactions);
+                    node.connectedClient()
+                            .map(own -> node.clientOf(report.caller()).transactions());
             if (client.isEmpty()) {
                 return false;
             }

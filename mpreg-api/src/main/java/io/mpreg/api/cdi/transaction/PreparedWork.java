@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.transaction;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ final class PreparedWork implements JoinedWork {
     private static final int MAX_BYTES = 256 * 1024;
 
     private final Ulid id;
+    private final Identity caller;
     private final NodeTracker node;
     private final OutcomeReports reports;
     private final Runnable markForRollback;
@@ -28,8 +30,14 @@ final class PreparedWork implements JoinedWork {
     private volatile boolean atNode;
     private volatile boolean rolledBack;
 
-    PreparedWork(Ulid id, NodeTracker node, OutcomeReports reports, Runnable markForRollback) {
+    PreparedWork(
+            Ulid id,
+            Identity caller,
+            NodeTracker node,
+            OutcomeReports reports,
+            Runnable markForRollback) {
         this.id = id;
+        this.caller = caller;
         this.node = node;
         this.reports = reports;
         this.markForRollback = markForRollback;
@@ -37,7 +45,7 @@ final class PreparedWork implements JoinedWork {
 
     @Override
     public void add(DeferredOperation operation) {
-        node.client().transactions().check(operation);
+        node.clientOf(caller).transactions().check(operation);
         int size = operation.toBytes().length;
         try {
             if (collected.size() == MAX_OPERATIONS || bytes + size > MAX_BYTES) {
@@ -65,14 +73,14 @@ final class PreparedWork implements JoinedWork {
         if (collected.isEmpty()) {
             return;
         }
-        TransactionClient client = node.client().transactions();
+        TransactionClient client = node.clientOf(caller).transactions();
         atNode = true;
         try {
             client.prepare(id, List.copyOf(collected));
         } finally {
             // A time-out's rollback may have overtaken the request.
             if (rolledBack) {
-                reports.report(id, Outcome.ROLLED_BACK);
+                reports.report(id, caller, Outcome.ROLLED_BACK);
             }
         }
         collected.clear();
@@ -87,7 +95,7 @@ final class PreparedWork implements JoinedWork {
             prepare();
         }
         if (atNode) {
-            reports.report(id, outcome);
+            reports.report(id, caller, outcome);
         }
     }
 }

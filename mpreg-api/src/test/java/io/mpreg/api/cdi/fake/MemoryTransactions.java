@@ -65,10 +65,7 @@ public final class MemoryTransactions {
 
     Map<Ulid, MpregException> deliver(List<DeferredOperation> operations) {
         request("deliver", " " + operations.size());
-        if (operations.stream()
-                .anyMatch(one -> refusals.get(one.target()) == ErrorCode.PAYLOAD_TOO_LARGE)) {
-            throw MpregException.of(ErrorCode.PAYLOAD_TOO_LARGE, "refused");
-        }
+
         Map<Ulid, MpregException> refused = new HashMap<>();
         for (DeferredOperation operation : operations) {
             ErrorCode code = refusals.get(operation.target());

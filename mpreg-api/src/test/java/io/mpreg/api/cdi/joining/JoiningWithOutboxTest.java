@@ -151,4 +151,16 @@ class JoiningWithOutboxTest extends TransactionFixture {
         server.transaction.begin();
         assertSendFails(ErrorCode.BAD_CONFIGURATION, "shareable reference", "XA data source");
     }
+
+    @Test
+    void onlyAnApplicationThatActsAsItsCallersSendsTheirRows() throws Exception {
+        node.close();
+        start(OUTBOX);
+        committed(() -> mpreg.queues().send("q", 1));
+        server.sql("UPDATE MPREG_OUTBOX SET CALLER = 'ann'");
+        committed(() -> mpreg.queues().send("q", 2));
+        NodeRegistry.publish(node);
+        assertThat(atNode.awaitDelivery()).isEqualTo("q 2");
+        assertThat(log).anyMatch(line -> line.contains("act-as=caller"));
+    }
 }

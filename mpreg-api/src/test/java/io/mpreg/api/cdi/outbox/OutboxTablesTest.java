@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
@@ -11,14 +12,19 @@ import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryTransactions;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +39,8 @@ class OutboxTablesTest {
 
     private final FakeServer server;
     private final MemoryTransactions node = new MemoryTransactions();
+    private final List<Identity> callers = new CopyOnWriteArrayList<>();
+    private Identity caller = Identity.NONE;
     private final AtomicLong now = new AtomicLong(1_000_000);
     private final InstantSource clock = () -> Instant.ofEpochMilli(now.get());
     private final DeferredOperations operations =
@@ -58,11 +66,19 @@ class OutboxTablesTest {
     private void write(OutboxTable writer, String queue, Object value) {
         database.local(
                 connection ->
-                        writer.insert(connection, operations.send(queue, QueueMessage.of(value))));
+                        writer.insert(
+                                connection,
+                                caller,
+                                operations.send(queue, QueueMessage.of(value))));
+    }
+
+    private Map<Ulid, MpregException> deliver(Identity sender, List<DeferredOperation> batch) {
+        callers.add(sender);
+        return node.client().deliver(batch);
     }
 
     private void drain(OutboxRelay one) {
-        for (int batches = 0; one.relay(node.client()); batches++) {
+        for (int batches = 0; one.relay(this::deliver); batches++) {
             assertThat(batches).isLessThan(20);
         }
     }
@@ -163,5 +179,19 @@ class OutboxTablesTest {
             inbox.purge(connection);
             assertThat(server.sql("SELECT RECEIVER FROM MPREG_INBOX")).containsExactly("r");
         }
+    }
+
+    @Test
+    void eachRowIsDeliveredAsItsSender() {
+        Identity ann = new Identity("ann\n%0A", Set.of("clerk", "cn=a,o=b"));
+        write(table, "q", 1);
+        caller = ann;
+        write(table, "q", 2);
+        write(table, "q", 3);
+        caller = Identity.NONE;
+        write(table, "q", 4);
+        drain(relay);
+        assertThat(callers).containsExactly(Identity.NONE, ann, Identity.NONE);
+        assertThat(node.delivered).containsExactly("q 1", "q 2", "q 3", "q 4");
     }
 }
