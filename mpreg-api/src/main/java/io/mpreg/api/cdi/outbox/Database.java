@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -31,15 +32,18 @@ final class Database {
 
     private final String name;
     private final Executor background;
+    private final Predicate<DataSource> isOutsideJta;
     private final SqlFailures failures;
     private final AtomicReference<@Nullable CompletableFuture<DataSource>> setup =
             new AtomicReference<>();
     private volatile @Nullable DataSource found;
     private volatile Dialect dialect = Dialect.OTHER;
+    private volatile boolean outsideJta;
 
-    Database(String name, Executor background) {
+    Database(String name, Executor background, Predicate<DataSource> isOutsideJta) {
         this.name = name;
         this.background = background;
+        this.isOutsideJta = isOutsideJta;
         this.failures = new SqlFailures(name);
     }
 
@@ -56,7 +60,7 @@ final class Database {
     /** Runs work in the caller's JTA transaction. */
     <T> T joined(Work<T> work) {
         try (Connection connection = source().getConnection()) {
-            if (connection.getAutoCommit()) {
+            if (outsideJta) {
                 throw failures.misconfigured(
                         "does not take part in JTA transactions; name the application's JTA data source",
                         null);
@@ -109,7 +113,7 @@ final class Database {
             CompletableFuture<DataSource> next = new CompletableFuture<>();
             if (setup.compareAndSet(ready, next)) {
                 try {
-                    return await(next.completeAsync(() -> withTables(source), background));
+                    return await(next.completeAsync(() -> setUp(source), background));
                 } catch (RejectedExecutionException e) {
                     next.completeExceptionally(e);
                     return await(next);
@@ -170,7 +174,13 @@ final class Database {
                 null);
     }
 
-    private DataSource withTables(DataSource source) {
+    private DataSource setUp(DataSource source) {
+        ensureTables(source);
+        outsideJta = isOutsideJta.test(source);
+        return source;
+    }
+
+    private void ensureTables(DataSource source) {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(true);
             dialect = Dialect.of(connection);
@@ -179,7 +189,6 @@ final class Database {
                     "MPREG_OUTBOX",
                     "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, CALLER, BODY");
             ensure(connection, "MPREG_INBOX", "ID, RECEIVER, EXPIRES");
-            return source;
         } catch (SQLException e) {
             throw failures.translate(e, dialect);
         }

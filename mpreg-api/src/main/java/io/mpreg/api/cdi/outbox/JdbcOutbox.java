@@ -57,9 +57,13 @@ public final class JdbcOutbox {
         TransactionSettings settings = application.settings().transactions();
         this.node = node;
         this.threads = application.threads();
-        this.database = new Database(dataSource, this::runApart);
         this.table = new OutboxTable(RowOwner.of(application), clock, settings.takeover());
         this.inbox = new InboxTable(clock, settings.retention());
+        this.database =
+                new Database(
+                        dataSource,
+                        this::runApart,
+                        new EnlistmentCheck(inbox, application.context())::isOutsideJta);
         this.relay = new OutboxRelay(database, table);
         this.loop = new RelayLoop(application.context(), this::step);
         this.nextRelease = threads.millis();

@@ -120,6 +120,10 @@ public final class FakeServer implements AutoCloseable {
                         getClass().getClassLoader(),
                         new Class<?>[] {Connection.class},
                         (proxy, method, arguments) -> {
+                            if (method.getName().equals("getAutoCommit")) {
+                                return true; // as Open Liberty does, although the connection is
+                                             // enlisted
+                            }
                             try {
                                 return method.getName().equals("close")
                                         ? null

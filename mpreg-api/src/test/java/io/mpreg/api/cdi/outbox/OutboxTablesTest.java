@@ -46,7 +46,8 @@ class OutboxTablesTest {
     private final DeferredOperations operations =
             new DeferredOperations(
                     Codecs.standard(getClass().getClassLoader()), clock.withZone(ZoneOffset.UTC));
-    private final Database database = new Database(FakeServer.DATA_SOURCE, Runnable::run);
+    private final Database database =
+            new Database(FakeServer.DATA_SOURCE, Runnable::run, source -> false);
     private final OutboxTable table = table("shop", "here");
     private final OutboxRelay relay = new OutboxRelay(database, table);
 

@@ -1,0 +1,55 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.Ulid;
+import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.UserTransaction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/**
+ * The test that a JTA rollback undoes a write to a data source. The auto-commit flag cannot tell:
+ * Open Liberty reports it as on within a transaction.
+ *
+ * @param context runs a task on the calling thread, in the application's context
+ */
+record EnlistmentCheck(InboxTable inbox, Executor context) {
+
+    private static final System.Logger LOG = System.getLogger(EnlistmentCheck.class.getName());
+
+    /** Returns whether a row survives a rollback. The calling thread must have no transaction. */
+    boolean isOutsideJta(DataSource source) {
+        return CompletableFuture.supplyAsync(() -> keepsRow(source), context).join();
+    }
+
+    private boolean keepsRow(DataSource source) {
+        UUID random = UUID.randomUUID();
+        Ulid id = new Ulid(random.getMostSignificantBits(), random.getLeastSignificantBits());
+        try {
+            // The second insert is a duplicate only if the first has survived.
+            return insertAndRollBack(source, id) && !insertAndRollBack(source, id);
+        } catch (SQLException | NamingException | NotSupportedException | SystemException e) {
+            // The first real use reports such a failure, with its remedy.
+            LOG.log(System.Logger.Level.DEBUG, "the data source could not be tested", e);
+            return false;
+        }
+    }
+
+    @SuppressWarnings("BanJNDI") // a constant name
+    private boolean insertAndRollBack(DataSource source, Ulid id)
+            throws SQLException, NamingException, NotSupportedException, SystemException {
+        UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
+        transaction.begin();
+        try (Connection connection = source.getConnection()) {
+            return inbox.insert(connection, "mpreg.enlistment-check", "", id);
+        } finally {
+            transaction.rollback();
+        }
+    }
+}
