@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /** The baseline of a durable write: overwrites a block of 4 KiB and forces it. */
-final class RawForce implements BlockingSender {
+public final class RawForce implements BlockingSender {
 
     private static final int BLOCK = 4096;
     private static final int BLOCKS = 4096;
@@ -35,7 +35,7 @@ final class RawForce implements BlockingSender {
     }
 
     /** Returns the median time of a force in nanoseconds. */
-    static int nanos(Path folder) throws IOException {
+    public static int nanos(Path folder) throws IOException {
         Path file = folder.resolve("probe");
         try (RawForce probe = new RawForce(file)) {
             long[] nanos = new long[PROBES];

@@ -20,7 +20,12 @@ final class Readiness {
     private static final Duration PROBE = Duration.ofSeconds(5);
     private static final long PAUSE_MS = 100;
 
-    private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE).build();
+    // Open Liberty can hang when the request for a static page upgrades to HTTP/2.
+    private final HttpClient http =
+            HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .connectTimeout(PROBE)
+                    .build();
 
     /**
      * Waits until the node greets its clients and the samples answer; for a bare server, until it

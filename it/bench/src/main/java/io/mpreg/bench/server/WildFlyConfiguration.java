@@ -27,6 +27,7 @@ final class WildFlyConfiguration {
             <subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0">
               <server name="default">
                 <security enabled="false"/>
+                <journal type="NIO" buffer-timeout="${artemis.buffer-timeout}"/>
                 <in-vm-connector name="in-vm" server-id="0">
                   <param name="buffer-pooling" value="false"/>
                 </in-vm-connector>

@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
+import io.mpreg.bench.queue.RawForce;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Application;
@@ -90,7 +91,8 @@ public final class CostWorkload implements Workload {
             statement.execute("CREATE TABLE cost (n BIGINT)");
         }
         bed.install(artemis ? ServerSetup.Profile.ARTEMIS : ServerSetup.Profile.STANDARD, wars);
-        bed.start(List.of());
+        // Use the measured force time, as "artemis create" does; the default is 3.3 ms.
+        bed.start(List.of("-Dartemis.buffer-timeout=" + RawForce.nanos(folder)));
         HttpClient http = HttpClient.newHttpClient();
         for (CostSubject subject : subjects) {
             Polling.until(

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /** HTTP clients of the order desk that remember its answers. Thread-safe. */
@@ -43,7 +44,7 @@ final class Customers {
      *
      * @param cents the total of each order, by its number from 1
      */
-    CompletableFuture<Void> place(long count, java.util.function.LongUnaryOperator cents) {
+    CompletableFuture<Void> place(long count, LongUnaryOperator cents) {
         AtomicLong next = new AtomicLong();
         Runnable customer =
                 () -> {

@@ -15,7 +15,9 @@ import java.util.Map;
 public final class Node {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    // Open Liberty can hang when the request for a static page upgrades to HTTP/2.
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private Node() {}
 

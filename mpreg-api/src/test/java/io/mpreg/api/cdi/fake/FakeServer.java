@@ -122,7 +122,7 @@ public final class FakeServer implements AutoCloseable {
                         (proxy, method, arguments) -> {
                             if (method.getName().equals("getAutoCommit")) {
                                 return true; // as Open Liberty does, although the connection is
-                                             // enlisted
+                                // enlisted
                             }
                             try {
                                 return method.getName().equals("close")
