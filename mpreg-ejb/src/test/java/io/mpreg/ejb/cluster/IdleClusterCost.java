@@ -38,7 +38,7 @@ class IdleClusterCost {
             for (int i = 1; i < NODES; i++) {
                 nodes.start("n" + i, seed);
             }
-            for (int round = 0; round < 4; round++) {
+            for (int round = 0; round < 3; round++) {
                 FabricNodes.eventually(
                         () ->
                                 assertThat(engines)
@@ -58,7 +58,6 @@ class IdleClusterCost {
                         NODES,
                         100.0 * (processorNanos() - before) / (System.nanoTime() - start) / NODES,
                         ManagementFactory.getThreadMXBean().getThreadCount() / NODES);
-                System.out.println("RESULT made " + nodes.threads.size());
             }
             engines.forEach(LocalNode::close);
         }

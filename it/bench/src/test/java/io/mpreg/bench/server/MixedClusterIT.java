@@ -1,0 +1,107 @@
+package io.mpreg.bench.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A secured cluster of Open Liberty and WildFly, with the EAR that the whole build has just made.
+ */
+class MixedClusterIT {
+    private final Servers servers = new Servers(Path.of("../..").toAbsolutePath().normalize());
+    private final List<RunningNode> nodes = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws Exception {
+        for (RunningNode node : nodes) {
+            servers.kill(node);
+            servers.stop(node);
+        }
+    }
+
+    @Test
+    @Timeout(400)
+    void callsAndTopicsCrossInBothDirectionsUntilOneLeaves() throws Exception {
+        List<NodeSpec> specs =
+                ClusterSpecs.of(
+                        servers,
+                        "mixed",
+                        "mixed",
+                        2,
+                        9740,
+                        Map.of(NodeSpec.SECURED, "true"),
+                        Set.of(Application.MPREG));
+        for (NodeSpec spec : specs) {
+            servers.install(
+                    spec, new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN));
+            nodes.add(servers.run(spec, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")));
+            HttpRequest page =
+                    HttpRequest.newBuilder(URI.create(spec.http() + "/mpreg/fabric"))
+                            .version(HttpClient.Version.HTTP_1_1)
+                            .header("Origin", spec.http())
+                            .header("Authorization", TestUsers.authorization())
+                            .build();
+            assertThat(
+                            HttpClient.newHttpClient()
+                                    .send(page, HttpResponse.BodyHandlers.ofString())
+                                    .body())
+                    .startsWith("A web page cannot join");
+        }
+        NodeProbe.awaitCluster(specs);
+        cross(specs.get(0), specs.get(1));
+        cross(specs.get(1), specs.get(0));
+
+        servers.stop(nodes.remove(1));
+        try (NodeProbe probe = new NodeProbe(specs.get(0))) {
+            while (probe.members().size() > 1) {
+                TimeUnit.MILLISECONDS.sleep(50);
+            }
+            assertThat(probe.members()).containsExactly("mixed1");
+        }
+    }
+
+    private static void cross(NodeSpec from, NodeSpec to) throws Exception {
+        // More than the send window and the sockets' buffers hold.
+        String large = "x".repeat(6 << 20);
+        try (RemoteMpregClient here = connect(from);
+                RemoteMpregClient there = connect(to)) {
+            CompletableFuture<String> heard = new CompletableFuture<>();
+            there.topics()
+                    .subscribe("news", String.class, message -> heard.complete(message.body()));
+            there.rpc()
+                    .register(
+                            FunctionSpec.named(to.node()),
+                            call -> call.<String>arg(0, String.class).length());
+            while (here.rpc().functions(to.node()).isEmpty()) {
+                TimeUnit.MILLISECONDS.sleep(50);
+            }
+            assertThat(here.rpc().call(to.node(), large).as(Integer.class))
+                    .isEqualTo(large.length());
+            here.topics().publish("news", from.node());
+            assertThat(heard.get(1, TimeUnit.MINUTES)).isEqualTo(from.node());
+        }
+    }
+
+    private static RemoteMpregClient connect(NodeSpec node) {
+        return MpregClients.connect(
+                RemoteOptions.to(node.webSocket()).basic(TestUsers.ADMIN, TestUsers.PASSWORD));
+    }
+}
