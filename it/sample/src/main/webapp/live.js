@@ -25,7 +25,7 @@ function heard(message) {
 
 async function ask(mpreg, form) {
   const args = [Number(form.latitude.value), Number(form.longitude.value)];
-  const resources = form.desk.value ? [`desk-${form.desk.value}`] : [];
+  const resources = form.desk.value ? [`node:${form.desk.value}`] : [];
   try {
     const { outcomes, results } = await mpreg.call([{ name: "airport", function: "geo.nearest-airport", args, resources }]);
     const airport = results.airport;

@@ -54,7 +54,7 @@ public class Desk {
                 mpreg.rpc()
                         .register(
                                 FunctionSpec.named("geo.nearest-airport")
-                                        .resources("airports", "desk-" + mpreg.node().node())
+                                        .resources("airports")
                                         .idempotent(true)
                                         .description("the airport nearest to a place"),
                                 call ->
