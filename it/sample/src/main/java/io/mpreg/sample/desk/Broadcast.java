@@ -3,6 +3,7 @@ package io.mpreg.sample.desk;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.topic.Publication;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
@@ -24,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public class Broadcast {
 
     private static final Logger LOG = System.getLogger(Broadcast.class.getName());
+
+    private static final int ATTEMPTS = 6;
 
     private final AtomicInteger published = new AtomicInteger();
     private volatile boolean stopping;
@@ -60,6 +63,7 @@ public class Broadcast {
 
     private void run() {
         try {
+            awaitNode();
             int replayed = desk.open();
             List<Quake> quakes = feed.quakes();
             total = quakes.size();
@@ -79,6 +83,18 @@ public class Broadcast {
         } catch (MpregException e) {
             failure = e.code().id() + ": " + e.getMessage();
             LOG.log(Level.ERROR, "the broadcast ended early", e);
+        }
+    }
+
+    /* Several servers on one machine may start more slowly than the client waits for its node. */
+    private void awaitNode() {
+        for (int attempt = 1; attempt < ATTEMPTS && !stopping; attempt++) {
+            try {
+                mpreg.node();
+                return;
+            } catch (MpregUnavailableException e) {
+                LOG.log(Level.INFO, "the desk still waits for its node");
+            }
         }
     }
 }

@@ -310,7 +310,7 @@ final class Fanout implements Forwarder {
                 } else {
                     CompletableFuture<?> pause =
                             waits ? stop.peer.expect(ticket, false, true) : stop.peer.link.pause();
-                    if (pause != null && !pauses.contains(pause)) {
+                    if (pause != null) {
                         pauses.add(pause);
                     }
                 }

@@ -210,7 +210,10 @@ final class RunReceiver {
                                     dispatch);
                 }
                 // A stopping node still hands over the messages of its groups.
-                shared.sequencer.exclusively(dispatch::getAsInt);
+                shared.sequencer.exclusively(
+                        () -> {
+                            int unused = dispatch.getAsInt();
+                        });
                 shared.checkOpen();
                 return CompletableFuture.completedFuture(StorageReport.NOTHING);
             } catch (MpregException e) {

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -216,7 +215,7 @@ class TopicSimulationTest {
             List<Integer> got = heard.numbers();
             assertThat(got.stream().filter(n -> n >= first).sorted().toList())
                     .isEqualTo(ThreeNodes.numbers(first, publishers.size()));
-            Map<TopicClient, Integer> last = new IdentityHashMap<>();
+            Map<TopicClient, Integer> last = new HashMap<>();
             for (int n : got) {
                 Integer before = last.put(publishers.get(n), n);
                 if (before != null && before >= n) {
