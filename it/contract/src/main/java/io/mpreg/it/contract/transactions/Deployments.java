@@ -1,0 +1,108 @@
+package io.mpreg.it.contract.transactions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mpreg.it.contract.Artefacts;
+import io.mpreg.it.probe.transactions.Script;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/** The archives of the transaction tests. Each application defines its data source. */
+final class Deployments {
+
+    private static final String DATA_SOURCE = "java:app/jdbc/test";
+
+    static final String JOIN = "mpreg.client.transactions=JOIN";
+    static final String OUTBOX = "mpreg.client.outbox=" + DATA_SOURCE;
+
+    private static final String CONFIGURATION = "META-INF/microprofile-config.properties";
+    private static final String PERSISTENCE = "META-INF/persistence.xml";
+
+    private Deployments() {}
+
+    /** Returns a node without data that retries a delivery once, almost at once. */
+    static EnterpriseArchive node() throws IOException {
+        Path data = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "transactions");
+        return Artefacts.configured(
+                "mpreg.queue.backoff=10ms\nmpreg.queue.max-retries=1\nmpreg.node.data-dir=" + data);
+    }
+
+    /** Returns the probe with the server's API classes. */
+    static WebArchive shared(String name, TestDatabase database, String... configuration) {
+        return probe(name, database, configuration)
+                .addAsWebInfResource(
+                        new StringAsset(Artefacts.WITH_MODULE), "jboss-deployment-structure.xml");
+    }
+
+    /** Returns the probe with its own copy of the API. */
+    static WebArchive bundled(String name, TestDatabase database, String... configuration) {
+        return probe(name, database, configuration)
+                .addAsLibrary(Artefacts.built("mpreg.test.api"), "mpreg-api.jar");
+    }
+
+    /** Returns the order desk as it was built, except for the name of its data source. */
+    static WebArchive orderDesk(TestDatabase database) throws IOException {
+        WebArchive war =
+                ShrinkWrap.createFromZipFile(
+                        WebArchive.class, Artefacts.built("mpreg.test.orders"));
+        for (String file : List.of(CONFIGURATION, PERSISTENCE)) {
+            try (InputStream in = war.delete("WEB-INF/classes/" + file).getAsset().openStream()) {
+                String text = new String(in.readAllBytes(), UTF_8);
+                war.addAsResource(
+                        new StringAsset(text.replace("jdbc/order-desk", DATA_SOURCE)), file);
+            }
+        }
+        return withDataSource(war, database);
+    }
+
+    private static WebArchive probe(String name, TestDatabase database, String... configuration) {
+        String unit =
+                """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                  <persistence-unit name="probe">
+                    <jta-data-source>%s</jta-data-source>
+                  </persistence-unit>
+                </persistence>
+                """
+                        .formatted(DATA_SOURCE);
+        return withDataSource(ShrinkWrap.create(WebArchive.class, name + ".war"), database)
+                .addPackage(Script.class.getPackage())
+                .addAsResource(new StringAsset(unit), PERSISTENCE)
+                .addAsResource(new StringAsset(String.join("\n", configuration)), CONFIGURATION);
+    }
+
+    private static WebArchive withDataSource(WebArchive war, TestDatabase database) {
+        String descriptor =
+                """
+                <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+                  <data-source>
+                    <name>%s</name>
+                    <class-name>%s</class-name>
+                    <url>%s</url>
+                    <user>%s</user>
+                    <password>%s</password>
+                  </data-source>
+                </web-app>
+                """
+                        .formatted(
+                                DATA_SOURCE,
+                                database.dataSource().getName(),
+                                database.url(),
+                                database.user(),
+                                TestDatabase.PASSWORD);
+        // Open Liberty takes drivers only from a shared library, where its module puts them.
+        if ("wildfly".equals(System.getProperty("arquillian.launch"))) {
+            war.addAsLibrary(
+                    database.dataSource().getProtectionDomain().getCodeSource().getLocation(),
+                    "driver.jar");
+        }
+        return war.setWebXML(new StringAsset(descriptor));
+    }
+}

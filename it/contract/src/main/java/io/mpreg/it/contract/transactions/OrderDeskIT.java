@@ -1,0 +1,76 @@
+package io.mpreg.it.contract.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.it.contract.Node;
+import io.mpreg.wire.json.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+
+/** The order desk sample invoices its committed orders, and only those. */
+public class OrderDeskIT extends NodeFixture {
+
+    private static final TestDatabase DATABASE = TestDatabase.h2();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @Deployment(name = "orders", order = 2, testable = false)
+    public static WebArchive orders() throws IOException {
+        return Deployments.orderDesk(DATABASE);
+    }
+
+    @Test
+    void eachCommittedOrderHasOneInvoice() throws Exception {
+        List<String> topics = new CopyOnWriteArrayList<>();
+        client.topics()
+                .subscribe("order-desk.#", Map.class, message -> topics.add(message.topic()));
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(place("Ada", 100_001)).isEqualTo(422);
+            assertThat(place("Ada", 100_000)).isEqualTo(200);
+        }
+
+        eventually(() -> assertThat(topics).filteredOn("order-desk.invoiced"::equals).hasSize(20));
+        eventually(() -> assertThat(DATABASE.count("MPREG_OUTBOX")).isZero());
+        assertThat(topics).hasSize(40);
+        assertThat(DATABASE.count("MPREG_INBOX")).isEqualTo(20);
+        assertThat(Node.get("/orders/api/summary"))
+                .contains(
+                        "\"orders\":20",
+                        "\"invoices\":20",
+                        "\"duplicates\":0",
+                        "\"orphans\":0",
+                        "\"invoicedAt\":1");
+    }
+
+    @Test
+    void anIncompleteOrderIsDeclined() throws Exception {
+        assertThat(place(" ", 1)).isEqualTo(422);
+        assertThat(place("Ada", 0)).isEqualTo(422);
+    }
+
+    @Test
+    void thePageIsServed() throws Exception {
+        assertThat(Node.get("/orders/")).contains("Order desk");
+        assertThat(Node.get("/orders/orders.js")).contains("api/summary");
+    }
+
+    private static int place(String customer, long cents) throws Exception {
+        byte[] form = Json.write(Map.of("customer", customer, "article", "Lamp", "cents", cents));
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(Node.http() + "/orders/api/orders"))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(form))
+                        .build();
+        return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+}

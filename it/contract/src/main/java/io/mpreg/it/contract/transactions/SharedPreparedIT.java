@@ -1,0 +1,20 @@
+package io.mpreg.it.contract.transactions;
+
+import io.mpreg.api.Attachment;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/** The contract with shared API classes, without an outbox. */
+public class SharedPreparedIT extends TransactionContract {
+
+    private static final TestDatabase DATABASE = TestDatabase.h2();
+
+    SharedPreparedIT() {
+        super(Attachment.SHARED, DATABASE);
+    }
+
+    @Deployment(name = "probe", order = 2, testable = false)
+    public static WebArchive probe() {
+        return Deployments.shared("probe", DATABASE, Deployments.JOIN);
+    }
+}

@@ -1,0 +1,153 @@
+package io.mpreg.it.probe.transactions;
+
+import static java.util.Objects.requireNonNull;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.Publication;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+
+/**
+ * The interpreter of a test's steps. The test's id labels the rows, and names the queues, topics
+ * and cache regions.
+ */
+@ApplicationScoped
+public class Script {
+
+    /** The message of the root cause of every scripted failure. */
+    public static final String CAUSE = "the ledger is closed";
+
+    private final CyclicBarrier test = new CyclicBarrier(2);
+
+    @PersistenceContext EntityManager database;
+    @Resource TransactionSynchronizationRegistry registry;
+    @Inject MpregClient mpreg;
+
+    @Inject
+    @MpregTransactions(TransactionMode.IGNORE)
+    MpregClient ignoring;
+
+    @Inject
+    @MpregTransactions(TransactionMode.JOIN)
+    MpregClient joining;
+
+    @Inject AnnotatedWork annotated;
+
+    /** Runs steps, which are separated by blanks, and records those that complete. */
+    public void run(String id, String steps, List<String> completed) throws IOException {
+        for (String step : steps.split(" ")) {
+            step(id, step);
+            completed.add(step);
+        }
+    }
+
+    /**
+     * Runs a message {@code id|steps|steps...}, with the steps of each attempt; the last ones
+     * repeat.
+     */
+    public void consume(Delivery<String> delivery) throws IOException {
+        String[] parts = requireNonNull(delivery.body()).split("\\|");
+        run(parts[0], parts[Math.min(delivery.attempt(), parts.length - 1)], new ArrayList<>());
+    }
+
+    private void step(String id, String step) throws IOException {
+        switch (step) {
+            case "persist" -> database.persist(new Row(id));
+            case "persist-too-long" -> database.persist(new Row("x".repeat(200)));
+            case "read-only" ->
+                    database.createNativeQuery("SET TRANSACTION READ ONLY").executeUpdate();
+            case "send" -> mpreg.queues().send(id, id);
+            case "send-in-flush" ->
+                    database.persist(new Row(id, () -> mpreg.queues().send(id, id)));
+            case "send-ten" -> IntStream.range(0, 10).forEach(n -> mpreg.queues().send(id, n));
+            case "send-everything" -> sendEverything(id);
+            case "send-joining" -> joining.queues().send(id, id);
+            case "send-ignoring" -> ignoring.queues().send(id, id);
+            case "send-at-once" ->
+                    mpreg.queues()
+                            .send(id, QueueMessage.of(id).transactions(TransactionMode.IGNORE));
+            case "send-in-new-transaction" -> annotated.runApart(id, "send");
+            case "call" -> mpreg.rpc().call(id + ".function");
+            case "pause" -> pause();
+            case "pause-in-commit" ->
+                    registry.registerInterposedSynchronization(new PauseBeforeCommit());
+            case "mark" -> registry.setRollbackOnly();
+            case "throw" -> throw new IllegalStateException("cannot book", new IOException(CAUSE));
+            case "throw-checked" -> throw new IOException(CAUSE);
+            default -> throw new IllegalArgumentException("unknown step " + step);
+        }
+    }
+
+    private void sendEverything(String id) {
+        List<Boolean> awaitCommit =
+                List.of(
+                        mpreg.queues().send(id, id).awaitsCommit(),
+                        mpreg.queues()
+                                .sendAsync(id + "-async", QueueMessage.of(id))
+                                .toCompletableFuture()
+                                .join()
+                                .awaitsCommit(),
+                        mpreg.queues().sendVia(id + ".routed", id).awaitsCommit(),
+                        mpreg.topics().publish(id + ".topic", "publish").awaitsCommit(),
+                        mpreg.topics()
+                                .publishAsync(Publication.on(id + ".topic").payload("publishAsync"))
+                                .toCompletableFuture()
+                                .join()
+                                .awaitsCommit());
+        if (awaitCommit.contains(false)) {
+            throw new IllegalStateException("receipts that await the commit: " + awaitCommit);
+        }
+        mpreg.rpc().submit(RpcRequest.of(Command.of("only", id + ".function")));
+        CacheClient cache = mpreg.cache(AnnotatedWork.REGION);
+        cache.invalidate(id + ".key");
+        cache.invalidatePattern(id + ".pattern.#");
+        cache.invalidateTag(id + ".tag");
+        annotated.invalidate(id);
+    }
+
+    /** Lets the test act between two meetings. */
+    private void pause() {
+        meet();
+        meet();
+    }
+
+    /** Waits until the script and the test are both here. */
+    public void meet() {
+        try {
+            test.await(30, TimeUnit.SECONDS);
+        } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
+            test.reset();
+            throw new IllegalStateException("script and test did not meet", e);
+        }
+    }
+
+    private final class PauseBeforeCommit implements Synchronization {
+        @Override
+        public void beforeCompletion() {
+            pause();
+        }
+
+        @Override
+        public void afterCompletion(int status) {}
+    }
+}
