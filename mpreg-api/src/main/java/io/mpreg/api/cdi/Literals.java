@@ -5,6 +5,7 @@ import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
@@ -267,6 +268,41 @@ public final class Literals {
         @Override
         public int concurrency() {
             return concurrency;
+        }
+
+        @Override
+        public int maxRetries() {
+            return -1;
+        }
+
+        @Override
+        public String ackTimeout() {
+            return "";
+        }
+
+        @Override
+        public String backoff() {
+            return "";
+        }
+
+        @Override
+        public Dedupe[] dedupe() {
+            return new Dedupe[0];
+        }
+
+        @Override
+        public String dedupeWindow() {
+            return "";
+        }
+
+        @Override
+        public int maxDepth() {
+            return -1;
+        }
+
+        @Override
+        public String maxRunTime() {
+            return "";
         }
     }
 

@@ -35,7 +35,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface MpregConsumer {
 
-    /** The queue, which is created with default settings if it does not exist. */
+    /**
+     * The queue, which is created if it does not exist. The settings given here are applied to an
+     * existing queue too.
+     */
     String queue();
 
     /** The consumer group; empty for the default group. Each group gets every message. */
@@ -43,4 +46,56 @@ public @interface MpregConsumer {
 
     /** The maximum number of unsettled deliveries, and so of concurrent calls. */
     int concurrency() default 1;
+
+    /**
+     * The number of redeliveries before a message becomes a dead letter; -1 to leave it as it is.
+     *
+     * @since 0.2
+     */
+    int maxRetries() default -1;
+
+    /**
+     * The queue's acknowledgement timeout, such as {@code 2m}; empty to leave it as it is.
+     *
+     * @since 0.2
+     */
+    String ackTimeout() default "";
+
+    /**
+     * The pause before the first redelivery, such as {@code 5s}; empty to leave it as it is.
+     *
+     * @since 0.2
+     */
+    String backoff() default "";
+
+    /**
+     * The queue's deduplication mode, as in {@code dedupe = Dedupe.ID}; none to leave it as it is.
+     *
+     * @since 0.2
+     */
+    Dedupe[] dedupe() default {};
+
+    /**
+     * The time for which deduplication keys are remembered; empty to leave it as it is.
+     *
+     * @since 0.2
+     */
+    String dedupeWindow() default "";
+
+    /**
+     * The queue's capacity in messages; -1 to leave it as it is.
+     *
+     * @since 0.2
+     */
+    int maxDepth() default -1;
+
+    /**
+     * The longest time for which a running call keeps its delivery from timing out, such as {@code
+     * 2h}; empty for {@code mpreg.client.max-run-time}. After it a warning is logged, and the
+     * queue's timeout applies. The call is not interrupted. It is also the timeout of the
+     * transaction that MPREG begins for the call.
+     *
+     * @since 0.2
+     */
+    String maxRunTime() default "";
 }

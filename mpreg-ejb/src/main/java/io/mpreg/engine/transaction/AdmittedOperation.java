@@ -10,6 +10,7 @@ import java.util.List;
  * @param sends its messages for queues, whose capacity is taken
  */
 record AdmittedOperation(DeferredOperation operation, List<DeferredSends.Reservation> sends) {
+    /** Gives back the capacity of the messages that were not sent. */
     void release() {
         sends.forEach(DeferredSends.Reservation::release);
     }

@@ -54,9 +54,10 @@ final class OutboxDeliveries {
             operations
                     .subList(from, Math.min(operations.size(), from + BATCH))
                     .forEach(one -> batch.putIfAbsent(one.id(), one));
+            List<AdmittedOperation> admitted = new ArrayList<>();
             claim(batch.keySet());
             try {
-                List<AdmittedOperation> admitted = admit(sender, batch.values(), refusals);
+                admit(sender, batch.values(), admitted, refusals);
                 store(sender, admitted, refusals);
                 dispatch(sender, admitted, refusals);
                 delivered.add(
@@ -64,6 +65,7 @@ final class OutboxDeliveries {
                                 .filter(one -> !refusals.byId.containsKey(one.operation().id()))
                                 .count());
             } finally {
+                admitted.forEach(AdmittedOperation::release);
                 unclaim(batch.keySet());
             }
         }
@@ -74,9 +76,11 @@ final class OutboxDeliveries {
         store.removeNotes(ids.add(ref, source, done), Durability.MEMORY);
     }
 
-    private List<AdmittedOperation> admit(
-            Caller sender, Collection<DeferredOperation> operations, Refusals refusals) {
-        List<AdmittedOperation> admitted = new ArrayList<>();
+    private void admit(
+            Caller sender,
+            Collection<DeferredOperation> operations,
+            List<AdmittedOperation> admitted,
+            Refusals refusals) {
         for (DeferredOperation one : operations) {
             boolean stored = ids.contains(one.id());
             if (OperationRunner.isDispatched(one) ? ids.contains(dispatchId(one)) : stored) {
@@ -91,7 +95,6 @@ final class OutboxDeliveries {
                                                 : runner.admit(sender, one)));
             }
         }
-        return admitted;
     }
 
     private void store(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
@@ -119,7 +122,6 @@ final class OutboxDeliveries {
                 storeSingly(sender, admitted, refusals, e);
                 return;
             }
-            admitted.forEach(AdmittedOperation::release);
             throw e;
         }
         remember(ref, source(sender), done);
@@ -132,7 +134,7 @@ final class OutboxDeliveries {
             Refusals refusals,
             MpregException tooLarge) {
         if (admitted.size() == 1) {
-            admitted.get(0).release();
+
             refusals.add(admitted.get(0).operation(), tooLarge);
             return;
         }

@@ -8,6 +8,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
@@ -31,6 +32,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.client.request.ClientFailures;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -261,5 +263,21 @@ class CommitOnBothClientsTest {
                                         QueueSpec.builder("a").type(QueueType.DELAY).build()))
                 .hasMessageContaining("type");
         assertThat(queues.info("a").orElseThrow().settings()).isEqualTo(changed);
+    }
+
+    @Test
+    void anOperationTooLongForAFrameIsRefusedAlone() {
+        DeferredOperation huge = send("a", new Payload("text/plain", new byte[19 << 20]));
+        assertThat(node.bridged.transactions().deliver(List.of(send("a", 1), huge, send("a", 2))))
+                .containsOnlyKeys(huge.id());
+        assertThat(node.direct.queues().browse("a", 10)).hasSize(2);
+    }
+
+    @Test
+    void anUnknownOperationBlamesTheAgeOfTheNode() {
+        CompletableFuture<?> reply =
+                CompletableFuture.failedFuture(MpregRequestException.field("op", "it is unknown"));
+        assertThatThrownBy(() -> ClientFailures.awaitNewOperation("transaction.prepare", reply))
+                .hasMessageContaining("upgrade the node");
     }
 }

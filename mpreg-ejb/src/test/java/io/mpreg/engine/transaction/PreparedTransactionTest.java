@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.QueueBinding;
@@ -16,12 +18,19 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.UndecidedTransaction;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.pubsub.DeferredPublications;
+import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -256,5 +265,64 @@ class PreparedTransactionTest {
                 .hasSizeGreaterThanOrEqualTo(4_000);
         assertThat(Stream.of(1, 2, 5_000).map(i -> ids.contains(new Ulid(0, i))))
                 .containsExactly(true, false, true);
+    }
+
+    @Test
+    void aRefusedSecondPhaseIsRepeatedWithoutTheQueueCopies() {
+        bind("a");
+        AtomicBoolean full = new AtomicBoolean(true);
+        List<Ulid> published = new ArrayList<>();
+        OperationTargets targets =
+                (OperationTargets)
+                        java.lang.reflect.Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {OperationTargets.class},
+                                (self, method, args) ->
+                                        switch (method.getName()) {
+                                            case "check" -> Set.of("a");
+                                            case "copy" ->
+                                                    DeferredPublications.copy(
+                                                            (Publication) args[0]);
+                                            default -> {
+                                                if (full.get()) {
+                                                    throw MpregLimitException.of(
+                                                            "a durable name is full", 1);
+                                                }
+                                                yield published.add(
+                                                        ((Publication) args[1])
+                                                                .messageId()
+                                                                .orElseThrow());
+                                            }
+                                        });
+        ClientContext context =
+                new ClientContext(
+                        Caller.local("shop"), Codecs.plain(), node.node.gate(), Runnable::run);
+        TransactionClient client =
+                new TransactionEngine(
+                                node.node.queues().deferred(),
+                                targets,
+                                any -> context,
+                                new Platform(node.time, node.time, Runnable::run, Thread::new),
+                                MemoryBudget.unlimited())
+                        .client(context);
+        List<DeferredOperation.Publish> all =
+                Stream.of("1", "2", "3")
+                        .map(
+                                text ->
+                                        node.deferred.publish(
+                                                Publication.on("orders.new")
+                                                        .payload(text)
+                                                        .guarantee(Guarantee.AT_LEAST_ONCE)))
+                        .toList();
+        Ulid id = node.deferred.nextId();
+        client.prepare(id, all.subList(0, 1));
+        assertThat(client.commit(id)).isTrue();
+        assertThat(client.deliver(all.subList(1, 3))).hasSize(2);
+        node.advance(5);
+        full.set(false);
+        node.advance(10);
+        assertThat(client.deliver(all.subList(1, 3))).isEmpty();
+        assertThat(published).isEqualTo(all.stream().map(DeferredOperation::id).toList());
+        assertThat(node.waiting("a")).containsExactly("1", "2", "3");
     }
 }

@@ -23,12 +23,14 @@ import java.util.function.Function;
  *
  * @param remote the connection options; empty for a node in this JVM
  * @param patience the time that an operation waits for a node
+ * @param maxRunTime the longest time for which a consumer method keeps its delivery from timing out
  * @param transactions the transaction settings
  * @param identity the user as whom it acts
  */
 public record ApplicationSettings(
         Optional<RemoteOptions> remote,
         Duration patience,
+        Duration maxRunTime,
         TransactionSettings transactions,
         IdentitySettings identity) {
 
@@ -38,6 +40,7 @@ public record ApplicationSettings(
     static final String TOKEN_FILE = "mpreg.client.token-file";
     static final String TIMEOUT = "mpreg.client.timeout";
     public static final String PATIENCE = "mpreg.client.patience";
+    public static final String MAX_RUN_TIME = "mpreg.client.max-run-time";
 
     /** All configuration keys of a client. */
     public static final KnownKeys KEYS =
@@ -50,6 +53,7 @@ public record ApplicationSettings(
                             TOKEN_FILE,
                             TIMEOUT,
                             PATIENCE,
+                            MAX_RUN_TIME,
                             TransactionSettings.MODE,
                             TransactionSettings.OUTBOX,
                             TransactionSettings.TAKEOVER,
@@ -64,6 +68,7 @@ public record ApplicationSettings(
 
     static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(10);
 
+    private static final Duration DEFAULT_MAX_RUN_TIME = Duration.ofMinutes(30);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
@@ -76,6 +81,7 @@ public record ApplicationSettings(
         Parser reading = new Parser(source);
         IdentitySettings identity = IdentitySettings.read(reading::text, reading.problems);
         Duration patience = reading.duration(PATIENCE, DEFAULT_PATIENCE);
+        Duration maxRunTime = reading.duration(MAX_RUN_TIME, DEFAULT_MAX_RUN_TIME);
         Duration timeout = reading.duration(TIMEOUT, DEFAULT_TIMEOUT);
         Optional<RemoteOptions> remote =
                 reading.remote().map(options -> options.timeout(timeout).patience(patience));
@@ -86,14 +92,18 @@ public record ApplicationSettings(
                     "the client's configuration is wrong: " + String.join("; ", reading.problems),
                     Map.of("problems", List.copyOf(reading.problems)));
         }
-        return new ApplicationSettings(remote, patience, transactions, identity);
+        return new ApplicationSettings(remote, patience, maxRunTime, transactions, identity);
     }
 
     /** Returns the keys that are set but have no effect, because they need {@value #URL}. */
     public List<String> keysWithoutEffect(Function<String, Optional<String>> source) {
         Parser parser = new Parser(source);
         return KEYS.keys().stream()
-                .filter(key -> remote.isEmpty() && !key.equals(PATIENCE))
+                .filter(
+                        key ->
+                                remote.isEmpty()
+                                        && !key.equals(PATIENCE)
+                                        && !key.equals(MAX_RUN_TIME))
                 .filter(key -> !TransactionSettings.KEYS.contains(key))
                 .filter(key -> !IdentitySettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())

@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi.method;
 
-import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
@@ -24,6 +24,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.rpc.CallDenial;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -58,12 +59,13 @@ record ConsumerMethod(
                                 client.queues(),
                                 id.map(spec::id).orElse(spec),
                                 payload.type(),
-                                delivery -> dispatch(delivery, invoker, running, node)));
+                                listener(invoker, running, node)));
     }
 
     /** Starts a consumer, and creates the queue if it is missing. */
-    private static Consumer consume(
+    private Consumer consume(
             QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
+        DeclaredQueues.apply(annotation, queues);
         try {
             return queues.consume(spec, type, listener);
         } catch (MpregRequestException e) {
@@ -75,34 +77,22 @@ record ConsumerMethod(
         }
     }
 
-    /**
-     * Runs the method on this thread or another. A listener gets one delivery at a time, so
-     * concurrency needs more threads.
-     */
-    private void dispatch(
-            Delivery<Object> delivery,
-            BeanInvoker invoker,
-            CallsInFlight running,
-            NodeTracker node) {
-        if (annotation.concurrency() == 1) {
-            process(delivery, invoker, running, node.callers());
-            return;
-        }
-        // Reads the id without converting it to text.
-        Object correlation = Correlation.enter(null);
-        Correlation.leave(correlation);
-        Runnable task =
-                () -> {
-                    Object before = Correlation.enter(correlation);
-                    try {
-                        process(delivery, invoker, running, node.callers());
-                    } finally {
-                        Correlation.leave(before);
-                    }
-                };
-        if (!node.execute(task)) {
-            logFailure(delivery.nack("the application has no thread for it"));
-        }
+    private ConsumerDispatch listener(
+            BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
+        Application application = node.application();
+        Duration maxRunTime =
+                DeclaredQueues.maxRunTime(annotation).orElse(application.settings().maxRunTime());
+        DeliveryLeases leases =
+                new DeliveryLeases(
+                        DefinitionErrors.name(signature.method()),
+                        maxRunTime,
+                        application.threads());
+        return new ConsumerDispatch(
+                annotation.concurrency(),
+                node,
+                leases,
+                (delivery, ended) ->
+                        process(delivery, maxRunTime, invoker, running, node.callers(), ended));
     }
 
     /**
@@ -111,10 +101,13 @@ record ConsumerMethod(
      */
     private void process(
             Delivery<Object> delivery,
+            Duration maxRunTime,
             BeanInvoker invoker,
             CallsInFlight running,
-            Callers callers) {
+            Callers callers,
+            Runnable ended) {
         if (!running.enter()) {
+            ended.run();
             logFailure(delivery.nack(Refusal.release()));
             return;
         }
@@ -126,7 +119,7 @@ record ConsumerMethod(
                         sender,
                         callers,
                         () -> {
-                            processInTransaction(delivery, invoker);
+                            processInTransaction(delivery, maxRunTime, invoker);
                             return null;
                         });
                 return;
@@ -134,7 +127,11 @@ record ConsumerMethod(
             Object result = guard.call(sender, callers, () -> invoker.call(argument(delivery)));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
-                stage.whenComplete((value, failure) -> settle(delivery, failure, running));
+                stage.whenComplete(
+                        (value, failure) -> {
+                            ended.run();
+                            settle(delivery, failure, running);
+                        });
             } else {
                 logFailure(delivery.ack());
             }
@@ -142,6 +139,7 @@ record ConsumerMethod(
             reject(delivery, e);
         } finally {
             if (!later) {
+                ended.run();
                 running.leave();
             }
         }
@@ -151,14 +149,15 @@ record ConsumerMethod(
      * Settles after the commit, which is within the request context for the sake of entity
      * listeners.
      */
-    private void processInTransaction(Delivery<Object> delivery, BeanInvoker invoker)
-            throws Exception {
+    private void processInTransaction(
+            Delivery<Object> delivery, Duration maxRunTime, BeanInvoker invoker) throws Exception {
         invoker.inContext(
                 () -> {
                     Optional<Refusal> refusal =
                             transaction.run(
                                     delivery,
                                     annotation.group(),
+                                    maxRunTime,
                                     transacted -> invoker.call(argument(transacted)));
                     logFailure(refusal.isPresent() ? delivery.nack(refusal.get()) : delivery.ack());
                     return null;
@@ -202,7 +201,7 @@ record ConsumerMethod(
         logFailure(delivery.nack(RootCause.describe(failure)));
     }
 
-    private static void logFailure(CompletionStage<Boolean> settling) {
+    static void logFailure(CompletionStage<Boolean> settling) {
         settling.exceptionally(
                 failure -> {
                     LOG.log(

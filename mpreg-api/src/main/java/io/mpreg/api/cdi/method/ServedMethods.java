@@ -54,6 +54,7 @@ public final class ServedMethods {
     private final List<ServedMethod> found = new ArrayList<>();
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
+    private final DeclaredQueues queues = new DeclaredQueues();
     private final CallsInFlight running = new CallsInFlight();
     private final List<BeanInvoker> invokers = new ArrayList<>();
     private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
@@ -190,6 +191,10 @@ public final class ServedMethods {
             return Optional.empty();
         }
         problems.check(MpregConsumer.class, method, () -> NameGrammar.checkQueue(consumer.queue()));
+        problems.check(
+                MpregConsumer.class,
+                method,
+                () -> queues.add(consumer, DefinitionErrors.name(method)));
         if (consumer.concurrency() < 1) {
             problems.add(
                     MpregConsumer.class,

@@ -10,6 +10,7 @@ import io.mpreg.api.queue.Refusal;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -67,12 +68,16 @@ public final class ConsumerTransaction {
      *     rollback
      */
     public Optional<Refusal> run(
-            Delivery<Object> delivery, String group, DeliveryListener<Object> method)
+            Delivery<Object> delivery,
+            String group,
+            Duration timeout,
+            DeliveryListener<Object> method)
             throws Exception {
         TransactedDelivery transacted = new TransactedDelivery(delivery);
         try {
             Objects.requireNonNull(transactions.findJta())
                     .transact(
+                            timeout,
                             () -> {
                                 Optional<JdbcOutbox> outbox = transactions.outbox();
                                 if (outbox.isPresent()

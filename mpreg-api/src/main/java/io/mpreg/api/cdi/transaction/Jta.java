@@ -9,6 +9,7 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe; each method concerns the transaction of the calling thread.
  */
 final class Jta {
+
+    /** The longest timeout whose milliseconds fit into an int. */
+    private static final int MAX_TIMEOUT_SECONDS = Integer.MAX_VALUE / 1000;
 
     private final TransactionSynchronizationRegistry registry;
 
@@ -82,11 +86,19 @@ final class Jta {
     /**
      * Runs work in a new transaction.
      *
+     * @param timeout replaces the server's transaction timeout
      * @param work returns whether to commit; any exception rolls back
      */
-    void transact(Callable<Boolean> work) throws Exception {
+    void transact(Duration timeout, Callable<Boolean> work) throws Exception {
         UserTransaction transaction = userTransaction();
-        transaction.begin();
+        transaction.setTransactionTimeout(
+                (int) Math.min(MAX_TIMEOUT_SECONDS, timeout.toSeconds() + 1));
+        try {
+            transaction.begin();
+        } finally {
+            // The setting belongs to the thread, which returns to a pool.
+            transaction.setTransactionTimeout(0);
+        }
         try {
             if (!work.call()) {
                 transaction.rollback();

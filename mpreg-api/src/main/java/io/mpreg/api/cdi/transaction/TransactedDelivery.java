@@ -96,4 +96,9 @@ final class TransactedDelivery implements Delivery<Object> {
     public Instant timestamp() {
         return delivery.timestamp();
     }
+
+    @Override
+    public CompletionStage<Boolean> keepAlive(Duration time) {
+        return delivery.keepAlive(time);
+    }
 }

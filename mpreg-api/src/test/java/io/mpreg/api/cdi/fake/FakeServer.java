@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
@@ -38,6 +39,8 @@ import javax.sql.DataSource;
  * connection.
  */
 public final class FakeServer implements AutoCloseable {
+    /** The transaction timeouts that were set, in seconds. */
+    public final List<Integer> timeouts = new CopyOnWriteArrayList<>();
 
     public static final String DATA_SOURCE = "jdbc/app";
     private static final Map<String, Object> NAMES = new ConcurrentHashMap<>();
@@ -132,6 +135,10 @@ public final class FakeServer implements AutoCloseable {
                                 throw e.getCause();
                             }
                         });
+    }
+
+    void setTransactionTimeout(int seconds) {
+        timeouts.add(seconds);
     }
 
     void begin() throws NotSupportedException {

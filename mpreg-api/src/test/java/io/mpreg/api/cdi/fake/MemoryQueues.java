@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import java.lang.reflect.Type;
@@ -36,6 +37,7 @@ public final class MemoryQueues {
     private final List<Registered> registered = new CopyOnWriteArrayList<>();
     private final Set<String> created = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<String> settled = new LinkedBlockingQueue<>();
+    public final BlockingQueue<Duration> extensions = new LinkedBlockingQueue<>();
     private int number;
 
     MemoryQueues(MemoryNode node) {
@@ -163,6 +165,7 @@ public final class MemoryQueues {
 
         @Override
         public CompletionStage<Boolean> extend(Duration time) {
+            extensions.add(time);
             return CompletableFuture.completedFuture(true);
         }
 
@@ -184,6 +187,10 @@ public final class MemoryQueues {
         Client(ValueCodec codec, Executor context) {
             this.codec = codec;
             this.context = context;
+        }
+
+        Optional<QueueInfo> info(String queue) {
+            return Optional.empty();
         }
 
         boolean create(QueueSpec spec) {

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRpcException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
@@ -17,6 +18,8 @@ import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.spi.MpregNode;
@@ -38,7 +41,11 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -54,6 +61,16 @@ class EveryMemberActsTest {
             Map.of(
                     "version",
                     "2",
+                    "ackTimeout",
+                    "5s",
+                    "backoff",
+                    "5s",
+                    "dedupeWindow",
+                    "5s",
+                    "maxRunTime",
+                    "5s",
+                    "maxDepth",
+                    5,
                     "cacheFor",
                     "5s",
                     "ttl",
@@ -79,7 +96,14 @@ class EveryMemberActsTest {
 
     @Dependent
     public static class Subject {
+        static final BlockingQueue<CompletableFuture<?>> CALLS = new LinkedBlockingQueue<>();
+
         public String run(String text) {
+            if (text.equals("slow")) {
+                CompletableFuture<?> call = new CompletableFuture<>();
+                CALLS.add(call);
+                call.join();
+            }
             return null;
         }
 
@@ -136,6 +160,9 @@ class EveryMemberActsTest {
     private static Object value(Method member, String text) {
         if (member.getReturnType() == TransactionMode.class) {
             return text.equals("base") ? TransactionMode.JOIN : TransactionMode.IGNORE;
+        }
+        if (member.getReturnType() == Dedupe[].class) {
+            return new Dedupe[] {Dedupe.ID};
         }
         if (member.getDefaultValue() instanceof Boolean flag) {
             return !flag;
@@ -201,6 +228,15 @@ class EveryMemberActsTest {
                 container.select(Subject.class).get().run("x");
             } else {
                 node.awaitRegistration();
+                if (annotation instanceof MpregConsumer consumer) {
+                    new Thread(
+                                    () ->
+                                            node.queues.deliver(
+                                                    consumer.queue(), Payload.json("\"slow\"")))
+                            .start();
+                    calls.add(node.queues.extensions.poll(20, TimeUnit.SECONDS));
+                    Subject.CALLS.take().complete(null);
+                }
             }
             node.caches.values().forEach(cache -> calls.addAll(cache.entries.keySet()));
             return List.copyOf(calls);

@@ -203,4 +203,11 @@ class TransactedConsumerTest extends TransactionFixture {
                                 .isEqualTo(Status.STATUS_NO_TRANSACTION);
         assertThat(deliver()).isEqualTo("ack 1");
     }
+
+    @Test
+    void theTransactionMayLastAsLongAsTheMethodAndTheThreadGetsItsDefaultBack() throws Exception {
+        startBilling();
+        deliver();
+        assertThat(server.timeouts).containsSubsequence(30 * 60 + 1, 0);
+    }
 }

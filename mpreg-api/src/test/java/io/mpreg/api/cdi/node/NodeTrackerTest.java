@@ -79,6 +79,7 @@ class NodeTrackerTest {
                                     new ApplicationSettings(
                                             Optional.empty(),
                                             Duration.ofMillis(1),
+                                            Duration.ofMinutes(30),
                                             TransactionSettings.DEFAULTS,
                                             IdentitySettings.NONE),
                                     threads,

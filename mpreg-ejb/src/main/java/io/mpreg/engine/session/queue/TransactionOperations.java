@@ -22,9 +22,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * The transaction operations of one session. Those that write run on several lanes, so that the
- * threads of one client share forces and do not hold up its other requests. The requests of one
- * transaction share a lane, and keep their order.
+ * The transaction operations of one session. Most of them run on several lanes, so that the threads
+ * of one client share forces and do not hold up its other requests. The requests of one transaction
+ * share a lane, and keep their order.
  */
 public final class TransactionOperations {
     private static final int LANES = 16;
@@ -44,7 +44,7 @@ public final class TransactionOperations {
     }
 
     public static void operations(OperationRegistry<TransactionOperations> registry) {
-        registry.blocking("transaction.check", TransactionOperations::check)
+        registry.nonBlocking("transaction.check", TransactionOperations::check)
                 .nonBlocking("transaction.prepare", TransactionOperations::prepare)
                 .nonBlocking("transaction.commit", TransactionOperations::commit)
                 .nonBlocking("transaction.rollback", TransactionOperations::rollback)
@@ -82,8 +82,14 @@ public final class TransactionOperations {
     }
 
     private void check(RequestFields fields, PendingReply answer) {
-        read(fields).forEach(transactions::check);
-        answer.ok();
+        List<DeferredOperation> operations = read(fields);
+        onLane(
+                operations.get(0).id(),
+                answer,
+                () -> {
+                    operations.forEach(transactions::check);
+                    answer.ok();
+                });
     }
 
     private void prepare(RequestFields fields, PendingReply answer) {

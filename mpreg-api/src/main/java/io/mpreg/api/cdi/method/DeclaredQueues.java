@@ -1,0 +1,134 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueInfo;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.wire.DurationText;
+import io.mpreg.wire.Millis;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+
+/**
+ * The queue settings on an application's {@link MpregConsumer} annotations. <b>Not</b> thread-safe.
+ */
+final class DeclaredQueues {
+    private static final System.Logger LOG = System.getLogger(DeclaredQueues.class.getName());
+    private static final int UNSET = -1;
+    private static final int MAX_RETRIES = Short.MAX_VALUE - 1;
+
+    private record Setting(String queue, String name) {}
+
+    private record Declaration(Object value, String method) {}
+
+    private final Map<Setting, Declaration> declared = new HashMap<>();
+
+    /** Checks the settings of an annotation, also against earlier ones for the same queue. */
+    void add(MpregConsumer annotation, String method) {
+        maxRunTime(annotation);
+        QueueSpec spec = spec(annotation);
+        BiConsumer<String, Object> declare =
+                (name, value) ->
+                        declare(new Setting(spec.name(), name), new Declaration(value, method));
+        spec.maxRetries().ifPresent(value -> declare.accept("maxRetries", value));
+        spec.maxDepth().ifPresent(value -> declare.accept("maxDepth", value));
+        spec.ackTimeout().ifPresent(value -> declare.accept("ackTimeout", value));
+        spec.backoff().ifPresent(value -> declare.accept("backoff", value));
+        spec.duplicates().ifPresent(value -> declare.accept("dedupe", value));
+        spec.dedupeWindow().ifPresent(value -> declare.accept("dedupeWindow", value));
+    }
+
+    private void declare(Setting setting, Declaration mine) {
+        Declaration other = declared.putIfAbsent(setting, mine);
+        if (other != null && !other.value.equals(mine.value)) {
+            throw MpregRequestException.field(
+                    setting.name,
+                    "it is "
+                            + mine.value
+                            + ", but "
+                            + other.method
+                            + " gives queue '"
+                            + setting.queue
+                            + "' "
+                            + other.value
+                            + "; set it in one place");
+        }
+    }
+
+    /** Gives the queue the annotation's settings, if it has any. */
+    static void apply(MpregConsumer annotation, QueueClient queues) {
+        QueueSpec spec = spec(annotation);
+        if (spec.equals(QueueSpec.named(spec.name()))) {
+            return;
+        }
+        Optional<QueueInfo> existing = queues.info(spec.name());
+        if (existing.isEmpty()) {
+            if (!queues.create(spec)) {
+                queues.configure(spec);
+            }
+            return;
+        }
+        Map<String, QueueSpec.Difference> differences = spec.differences(existing.get().settings());
+        if (!differences.isEmpty()) {
+            queues.configure(spec);
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "@MpregConsumer has changed queue ''{0}'', which had {1}",
+                    spec.name(),
+                    differences);
+        }
+    }
+
+    static Optional<Duration> maxRunTime(MpregConsumer annotation) {
+        return duration("maxRunTime", annotation.maxRunTime(), 1);
+    }
+
+    private static QueueSpec spec(MpregConsumer annotation) {
+        QueueSpec.Builder spec = QueueSpec.builder(annotation.queue());
+        number("maxRetries", annotation.maxRetries(), 0, MAX_RETRIES).ifPresent(spec::maxRetries);
+        number("maxDepth", annotation.maxDepth(), 1, Integer.MAX_VALUE).ifPresent(spec::maxDepth);
+        duration("ackTimeout", annotation.ackTimeout(), 1).ifPresent(spec::ackTimeout);
+        duration("backoff", annotation.backoff(), 0).ifPresent(spec::backoff);
+        duration("dedupeWindow", annotation.dedupeWindow(), 0).ifPresent(spec::dedupeWindow);
+        if (annotation.dedupe().length > 1) {
+            throw MpregRequestException.field("dedupe", "a queue has one mode; choose one");
+        }
+        Arrays.stream(annotation.dedupe()).forEach(spec::dedupe);
+        return spec.build();
+    }
+
+    private static OptionalInt number(String name, int value, int min, int max) {
+        if (value == UNSET) {
+            return OptionalInt.empty();
+        }
+        if (value < min || value > max) {
+            throw MpregRequestException.field(
+                    name, "it is " + value + ", should be " + min + " to " + max);
+        }
+        return OptionalInt.of(value);
+    }
+
+    private static Optional<Duration> duration(String name, String text, long minMillis) {
+        if (text.isBlank()) {
+            return Optional.empty();
+        }
+        long millis;
+        try {
+            millis = Millis.of(DurationText.of(text));
+        } catch (IllegalArgumentException e) {
+            throw MpregRequestException.field(
+                    name,
+                    "it is '" + text + "', should be a duration with a unit, such as 30s or 10m");
+        }
+        if (millis < minMillis) {
+            throw MpregRequestException.field(name, "it is '" + text + "', should be at least 1ms");
+        }
+        return Optional.of(Duration.ofMillis(millis));
+    }
+}
