@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Delivery;
@@ -15,6 +16,9 @@ import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.test.TestNode;
+import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +93,7 @@ class SlowConsumerMethodTest {
         public void two(String text) {}
     }
 
-    private void start(boolean bridged) {
+    private void start(boolean bridged) throws Exception {
         log.setFilter(entry -> !warnings.add(entry.getMessage()));
         node = TestNode.start(Map.of("mpreg.client.max-run-time", "2m"), Printer.class);
         queues = node.client().queues();
@@ -100,7 +104,16 @@ class SlowConsumerMethodTest {
             queues.list().forEach(queues::delete);
             queues.create(QueueSpec.named("limited"));
             MpregNode shared = NodeRegistry.current().orElseThrow();
-            try (BridgePublication bridge = BridgePublication.publish(shared)) {
+            try (URLClassLoader copy =
+                            new URLClassLoader(
+                                    new URL[] {
+                                        MpregNode.class
+                                                .getProtectionDomain()
+                                                .getCodeSource()
+                                                .getLocation()
+                                    },
+                                    ClassLoader.getPlatformClassLoader());
+                    AutoCloseable bridge = publish(shared, copy)) {
                 NodeRegistry.withdraw(shared);
                 node.advance(Duration.ofSeconds(1));
             }
@@ -124,7 +137,7 @@ class SlowConsumerMethodTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRunningCallIsNotDeliveredAgain(boolean bridged) {
+    void aRunningCallIsNotDeliveredAgain(boolean bridged) throws Exception {
         start(bridged);
         List<String> names = List.of("single", "parallel", "staged");
         names.forEach(queue -> queues.send(queue, queue));
@@ -142,7 +155,7 @@ class SlowConsumerMethodTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDeliveryThatWaitsBehindACallLosesNoAttempt(boolean bridged) {
+    void aDeliveryThatWaitsBehindACallLosesNoAttempt(boolean bridged) throws Exception {
         start(bridged);
         queues.send("single", "early");
         queues.send("single", "next");
@@ -155,7 +168,7 @@ class SlowConsumerMethodTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theLongestTimeEndsTheExtensionWithAWarning(boolean bridged) {
+    void theLongestTimeEndsTheExtensionWithAWarning(boolean bridged) throws Exception {
         start(bridged);
         QueueSpec declared =
                 QueueSpec.builder("limited")
@@ -183,5 +196,30 @@ class SlowConsumerMethodTest {
         assertThatThrownBy(() -> TestNode.start(Wrong.class))
                 .hasMessageContainingAll(
                         "ackTimeout: it is '30'", "maxDepth: it is 0", "set it in one place");
+    }
+
+    /** Publishes a node through another copy of the API, as a server with its own jar does. */
+    private static AutoCloseable publish(MpregNode node, ClassLoader copy) throws Exception {
+        Class<?> type = copy.loadClass(MpregNode.class.getName());
+        Object info =
+                copy.loadClass(NodeInfo.class.getName())
+                        .getConstructor(String.class, String.class, String.class)
+                        .newInstance("test", "c", "v");
+        Object foreign =
+                Proxy.newProxyInstance(
+                        copy,
+                        new Class<?>[] {type},
+                        (self, method, arguments) ->
+                                method.getName().equals("info")
+                                        ? info
+                                        : MpregNode.class
+                                                .getMethod(
+                                                        method.getName(),
+                                                        method.getParameterTypes())
+                                                .invoke(node, arguments));
+        return (AutoCloseable)
+                copy.loadClass(BridgePublication.class.getName())
+                        .getMethod("publish", type)
+                        .invoke(null, foreign);
     }
 }

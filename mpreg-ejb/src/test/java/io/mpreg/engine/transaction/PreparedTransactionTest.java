@@ -25,6 +25,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.DeferredPublications;
 import io.mpreg.engine.time.Platform;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -274,7 +275,7 @@ class PreparedTransactionTest {
         List<Ulid> published = new ArrayList<>();
         OperationTargets targets =
                 (OperationTargets)
-                        java.lang.reflect.Proxy.newProxyInstance(
+                        Proxy.newProxyInstance(
                                 getClass().getClassLoader(),
                                 new Class<?>[] {OperationTargets.class},
                                 (self, method, args) ->

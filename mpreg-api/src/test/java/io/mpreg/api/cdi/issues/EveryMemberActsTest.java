@@ -259,7 +259,7 @@ class EveryMemberActsTest {
                     try {
                         Object result = method.invoke(target, arguments);
                         Class<?> returned = method.getReturnType();
-                        return returned.getName().endsWith("Client")
+                        return returned == MpregNode.class || returned.getName().endsWith("Client")
                                 ? recording(returned, result, calls)
                                 : result;
                     } catch (InvocationTargetException e) {

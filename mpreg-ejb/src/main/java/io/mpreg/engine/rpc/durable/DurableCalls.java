@@ -44,6 +44,11 @@ public interface DurableCalls extends AutoCloseable {
                 }
 
                 @Override
+                public void check(RpcRequest request, ClientContext caller) {
+                    throw none();
+                }
+
+                @Override
                 public void close() {}
 
                 private MpregException none() {
@@ -72,7 +77,7 @@ public interface DurableCalls extends AutoCloseable {
     Optional<RpcResult> result(String requestId, ClientContext caller);
 
     /** Fails as {@link #submit} would fail now, and stores nothing. */
-    default void check(RpcRequest request, ClientContext caller) {}
+    void check(RpcRequest request, ClientContext caller);
 
     /** Cancels a request; returns false if no open request has that id. */
     boolean cancel(String requestId, Permissions by);

@@ -285,6 +285,29 @@ public final class QueuedCalls implements DurableCalls {
         return fresh;
     }
 
+    @Override
+    public void check(RpcRequest request, ClientContext caller) {
+        StoredCall call = draft(request, caller, Optional.empty()).call;
+        String id = call.requestId();
+        PendingCall known = pendingCalls.get(id);
+        Optional<String> ended = results.digest(id);
+        if (known != null) {
+            requireSame(
+                    id,
+                    call.digest(),
+                    known.call().digest(),
+                    known.call().caller().owner(),
+                    caller);
+        } else if (ended.isPresent()) {
+            requireSame(id, call.digest(), ended.get(), results.owner(id), caller);
+        } else if (pendingCalls.size() >= settings.maxCalls()) {
+            throw MpregLimitException.of(
+                    settings.maxCalls()
+                            + " durable requests are waiting, which is the limit; try again later",
+                    settings.maxCalls());
+        }
+    }
+
     /* Counts a call for its user until it ends, or fails the call. */
     private boolean fitsShare(PendingCall pending, UserLimits limits) {
         if (!limits.apply()) {
