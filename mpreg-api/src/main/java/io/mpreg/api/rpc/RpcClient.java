@@ -82,14 +82,15 @@ public interface RpcClient {
     Optional<RpcResult> result(String requestId);
 
     /**
-     * Cancels a running request.
+     * Cancels a running request, on any node of the cluster.
      *
      * @return false if there is none with that id
      */
     boolean cancel(String requestId);
 
     /**
-     * Provides a function until the registration is closed.
+     * Provides a function until the registration is closed. All nodes of the cluster can call it
+     * when this returns.
      *
      * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#CONFLICT} if this
      *     client provides the same version already, or the function's name goes with another id
@@ -115,7 +116,7 @@ public interface RpcClient {
      */
     Optional<CommandProgress> progress(String commandId);
 
-    /** Returns the running commands. */
+    /** Returns the running commands of all nodes. */
     List<CommandProgress> active();
 
     /** Returns the call statistics of each function, by descending total time. */

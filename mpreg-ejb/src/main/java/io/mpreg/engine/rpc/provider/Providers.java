@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The node's providers, each registered in the router under its function's name.
@@ -53,26 +52,16 @@ public final class Providers {
     }
 
     /**
-     * Registers a provider.
+     * Registers a provider for a caller, who may not join the providers of another owner.
      *
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} if the function's name
      *     is registered with another id, or its id with another name
      */
-    public void add(Provider provider) {
-        add(provider, null);
-    }
-
-    /**
-     * Registers a provider for a caller, who may not join the providers of another owner.
-     *
-     * @param by null if the registration needs no check
-     */
-    public void add(Provider provider, @Nullable Permissions by) {
+    public void add(Provider provider, Permissions by) {
         FunctionOffer offer = provider.offer();
         synchronized (this) {
-            if (by != null) {
-                checkOwner(offer.name(), by);
-            }
+            checkOwner(offer.name(), by);
+
             checkPair(idsByName, offer.name(), offer.functionId(), "name", "id");
             checkPair(namesById, offer.functionId(), offer.name(), "id", "name");
             idsByName.computeIfAbsent(offer.name(), name -> new Pairing(offer.functionId()))
