@@ -99,10 +99,8 @@ class SlowConsumerMethodTest {
         queues = node.client().queues();
         printer = node.bean(Printer.class);
         if (bridged) {
-            // This ends the direct consumers, and leaves a queue with other settings than its
-            // annotation has.
-            queues.list().forEach(queues::delete);
-            queues.create(QueueSpec.named("limited"));
+            // The next registration finds other settings than its annotation has.
+            queues.configure(QueueSpec.builder("limited").maxRetries(9).maxDepth(99).build());
             MpregNode shared = NodeRegistry.current().orElseThrow();
             try (URLClassLoader copy =
                             new URLClassLoader(

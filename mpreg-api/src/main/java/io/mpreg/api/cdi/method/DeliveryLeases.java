@@ -7,6 +7,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -52,7 +53,7 @@ final class DeliveryLeases {
 
     private void sweep() {
         scheduled.set(false);
-        for (Lease lease : fresh) {
+        for (Lease lease : List.copyOf(fresh)) {
             if (fresh.remove(lease)) {
                 lease.renew();
             }

@@ -189,7 +189,7 @@ public final class MemoryQueues {
             this.context = context;
         }
 
-        Optional<QueueInfo> info(String queue) {
+        Optional<QueueInfo> info(String unusedQueue) {
             return Optional.empty();
         }
 

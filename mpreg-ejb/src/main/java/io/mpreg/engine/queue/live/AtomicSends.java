@@ -94,7 +94,7 @@ public final class AtomicSends {
     }
 
     private void claimAll(List<Member> members, List<Claimed> into) {
-        Set<CompletableFuture<SendReceipt>> own = new HashSet<>();
+        Set<Deduplication.FirstSend> own = new HashSet<>();
         try {
             for (Member member : members) {
                 into.add(new Claimed(member, member.isUrgent() ? null : claim(member, own)));
@@ -107,7 +107,7 @@ public final class AtomicSends {
     }
 
     /** Returns the send of a member, or null if it is a duplicate. */
-    private @Nullable PendingSend claim(Member member, Set<CompletableFuture<SendReceipt>> own) {
+    private @Nullable PendingSend claim(Member member, Set<Deduplication.FirstSend> own) {
         LiveQueue queue = member.queue;
         StoredMessage message = member.message;
         queue.admit();
@@ -119,11 +119,11 @@ public final class AtomicSends {
             }
             Deduplication.FirstSend first;
             while ((first = queue.writer().claim(message, keys, send.first(), false)) != null) {
-                if (own.contains(first.outcome()) || succeeds(first.outcome())) {
+                if (own.contains(first) || succeeds(first.outcome())) {
                     return null;
                 }
             }
-            own.add(send.outcome);
+            own.add(send.first());
         }
         if (message.head().terms().isDirected()) {
             send.address(queue.call(QueueState::address));
