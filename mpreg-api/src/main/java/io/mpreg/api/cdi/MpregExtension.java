@@ -115,7 +115,7 @@ public class MpregExtension implements Extension {
                                 observer.getAnnotatedMethod().getDeclaringType()));
     }
 
-    void beans(@Observes AfterBeanDiscovery discovery) {
+    void beans(@Observes AfterBeanDiscovery discovery, BeanManager manager) {
         discovery
                 .<MpregClient>addBean()
                 .id(beanId(MpregClient.class.getName()))
@@ -130,13 +130,16 @@ public class MpregExtension implements Extension {
                 .types(CacheCalls.class)
                 .scope(Dependent.class)
                 .createWith(context -> cacheCalls);
-        discovery
-                .<MpregClient>addBean()
-                .id(beanId(MpregTransactions.class.getName()))
-                .types(MpregClient.class, Object.class)
-                .qualifiers(Literals.transactions(TransactionMode.JOIN))
-                .scope(Dependent.class)
-                .produceWith(beans -> client.at(beans.select(InjectionPoint.class).get()));
+        // If an application sees two copies of this jar, Weld takes the qualifier of only one.
+        if (manager.isQualifier(MpregTransactions.class)) {
+            discovery
+                    .<MpregClient>addBean()
+                    .id(beanId(MpregTransactions.class.getName()))
+                    .types(MpregClient.class, Object.class)
+                    .qualifiers(Literals.transactions(TransactionMode.JOIN))
+                    .scope(Dependent.class)
+                    .produceWith(beans -> client.at(beans.select(InjectionPoint.class).get()));
+        }
         discovery
                 .<InjectedClient>addBean()
                 .id(beanId(InjectedClient.class.getName()))

@@ -2,6 +2,8 @@ package io.mpreg.it.probe.security;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.topic.Publication;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
@@ -16,7 +18,9 @@ import java.io.IOException;
 public class PublishingServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    @Inject transient MpregClient mpreg;
+    @Inject
+    @MpregTransactions(TransactionMode.IGNORE)
+    transient MpregClient mpreg;
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
