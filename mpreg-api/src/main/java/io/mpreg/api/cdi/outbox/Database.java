@@ -39,6 +39,7 @@ final class Database {
     private volatile @Nullable DataSource found;
     private volatile Dialect dialect = Dialect.OTHER;
     private volatile boolean outsideJta;
+    private volatile boolean checked;
 
     Database(String name, Executor background, Predicate<DataSource> isOutsideJta) {
         this.name = name;
@@ -99,8 +100,11 @@ final class Database {
     }
 
     private MpregException failed(SQLException failure) {
-        // The next use checks again: the tables may be gone, or the server has replaced the data
-        // source.
+        // Only a schema error repeats the checks, for which an exhausted pool has no connection.
+        if (SqlFailures.isSchemaError(failure)) {
+            checked = false;
+        }
+        // The server may have replaced the data source.
         setup.set(null);
         return failures.translate(failure, dialect);
     }
@@ -175,8 +179,11 @@ final class Database {
     }
 
     private DataSource setUp(DataSource source) {
-        ensureTables(source);
-        outsideJta = isOutsideJta.test(source);
+        if (!checked) {
+            ensureTables(source);
+            outsideJta = isOutsideJta.test(source);
+            checked = !outsideJta;
+        }
         return source;
     }
 

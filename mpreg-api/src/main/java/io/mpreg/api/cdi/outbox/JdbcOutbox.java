@@ -86,7 +86,7 @@ public final class JdbcOutbox {
 
     /** Stops the relay. Later rows wait for the next start, or for another server. */
     public void stop() {
-        if (running.get()) {
+        if (running.getAndSet(true)) {
             loop.stop();
         }
     }
@@ -121,6 +121,8 @@ public final class JdbcOutbox {
         } catch (MpregException e) {
             leaveToRelay(e);
         } finally {
+            // An application that only looks its client up has had no start.
+            start();
             loop.wake();
         }
     }

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.MpregConfigException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,12 @@ public final class RootCause {
      */
     public static String describe(Throwable failure) {
         List<Throwable> causes = chain(failure);
+        for (Throwable cause : causes) {
+            if (cause instanceof MpregConfigException) {
+                // Its message has the root cause and the remedy.
+                return message(cause);
+            }
+        }
         String root = message(causes.get(causes.size() - 1));
         String outer = failure.getMessage();
         if (outer == null || isWrapper(failure)) {

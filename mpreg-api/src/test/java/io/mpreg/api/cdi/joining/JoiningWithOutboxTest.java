@@ -3,6 +3,9 @@ package io.mpreg.api.cdi.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.cdi.Container;
+import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.spi.NodeRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -162,5 +165,12 @@ class JoiningWithOutboxTest extends TransactionFixture {
         NodeRegistry.publish(node);
         assertThat(atNode.awaitDelivery()).isEqualTo("q 2");
         assertThat(log).anyMatch(line -> line.contains("act-as=caller"));
+    }
+
+    @Test
+    void anApplicationWithoutInjectionPointsHasARelayToo() throws Exception {
+        container = Container.of(OUTBOX, FakeServer.Required.class);
+        committed(() -> container.select(MpregClient.class).get().queues().send("q", 1));
+        assertThat(atNode.awaitDelivery()).isEqualTo("q 1");
     }
 }

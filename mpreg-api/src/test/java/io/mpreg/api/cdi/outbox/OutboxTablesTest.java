@@ -16,6 +16,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -194,5 +196,23 @@ class OutboxTablesTest {
         drain(relay);
         assertThat(callers).containsExactly(Identity.NONE, ann, Identity.NONE);
         assertThat(node.delivered).containsExactly("q 1", "q 2", "q 3", "q 4");
+    }
+
+    @Test
+    void anExhaustedPoolIsNotAskedForASpareConnection() {
+        write(table, "q", 1);
+        server.pool =
+                () -> {
+                    throw new SQLException("the pool is exhausted");
+                };
+        assertThatThrownBy(() -> drain(relay)).isInstanceOf(MpregStorageException.class);
+        AtomicInteger connections = new AtomicInteger();
+        server.pool =
+                () -> {
+                    connections.incrementAndGet();
+                    return server.connect();
+                };
+        write(table, "q", 2);
+        assertThat(connections).hasValue(1);
     }
 }
