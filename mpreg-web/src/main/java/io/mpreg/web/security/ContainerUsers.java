@@ -11,8 +11,6 @@ import java.security.Principal;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +25,6 @@ final class ContainerUsers {
     /** Roles travel with every message, so a user with more groups needs them listed. */
     static final int MAX_UNLISTED_ROLES = 32;
 
-    private static final String SET_COOKIE = "Set-Cookie";
     private static final Logger LOG = System.getLogger(ContainerUsers.class.getName());
 
     private final SessionPort port;
@@ -83,13 +80,7 @@ final class ContainerUsers {
                 return (User)
                         Objects.requireNonNull(owner.get().call(() -> known(request, expiry)));
             }
-            if (!request.authenticate(response)) {
-                return User.ANONYMOUS;
-            }
-            if (request.isSecure()) {
-                secureCookies(response);
-            }
-            return known(request, expiry);
+            return request.authenticate(response) ? known(request, expiry) : User.ANONYMOUS;
         } catch (Exception e) {
             // WildFly throws an unchecked exception for credentials that it cannot decode.
             LOG.log(Level.DEBUG, "the container refused to authenticate", e);
@@ -105,22 +96,5 @@ final class ContainerUsers {
                         && chain.length > 0
                 ? Optional.of(chain)
                 : Optional.empty();
-    }
-
-    /** Keeps the server's sign-on cookie off connections without TLS. */
-    private static void secureCookies(HttpServletResponse response) {
-        boolean first = true;
-        for (String cookie : List.copyOf(response.getHeaders(SET_COOKIE))) {
-            String secure =
-                    cookie.toLowerCase(Locale.ROOT).contains("; secure")
-                            ? cookie
-                            : cookie + "; Secure";
-            if (first) {
-                response.setHeader(SET_COOKIE, secure);
-            } else {
-                response.addHeader(SET_COOKIE, secure);
-            }
-            first = false;
-        }
     }
 }

@@ -271,18 +271,4 @@ public class SecuredServerIT {
                                 .body())
                 .contains("MPREG-1403");
     }
-
-    @Test
-    void cookiesThatCameOverTlsStayOnTls() throws Exception {
-        HttpResponse<String> answer =
-                Users.send(
-                        HttpClient.newBuilder().sslContext(TestKeys.trusting()).build(),
-                        "POST",
-                        Node.https() + TICKET,
-                        AUTHORIZATION,
-                        Users.basic("bob"));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().allValues("Set-Cookie"))
-                .allSatisfy(cookie -> assertThat(cookie).containsIgnoringCase("; Secure"));
-    }
 }
