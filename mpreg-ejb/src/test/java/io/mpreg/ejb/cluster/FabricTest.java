@@ -67,6 +67,8 @@ class FabricTest {
         Node c = nodes.start("c", "failure-timeout=3s", a.asSeed());
         awaitView(a, b, c);
         a.endpoint.mute();
+        // This one is given up with the exclusion, and must not arrive after the merge.
+        CompletableFuture<Void> lost = a.send(c, -1, 10);
         // The sends beyond the window complete when the member is excluded.
         b.sendAll(a, 0, 100, 10);
         awaitView(b, c);
@@ -74,6 +76,7 @@ class FabricTest {
         a.endpoint.unmute();
         awaitView(a, b, c);
         assertThat(a.merged).isTrue();
+        assertThat(lost).isDone();
         a.sendAll(c, 0, 100, 10);
         c.awaitReceived(100);
     }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -90,19 +91,21 @@ public final class ClusterFaultsWorkload implements Workload {
 
         void round(String name, FaultyCluster cluster, Fault fault, int victim, long holdMillis)
                 throws Exception {
-            double struck = cluster.strike(fault, victim);
+            OptionalDouble struck = cluster.strike(fault, victim);
             TimeUnit.MILLISECONDS.sleep(holdMillis);
             double healed = cluster.heal(fault, victim);
-            add(name + "_agreed_ms", struck);
+            struck.ifPresent(millis -> add(name + "_agreed_ms", millis));
             add(name + "_healed_ms", healed);
             lines.progress(
                     String.format(
                             Locale.ROOT,
-                            "%d: %s of node %d: agreed after %.0f ms, healed after %.0f ms",
+                            "%d: %s of node %d: %shealed after %.0f ms",
                             ++rounds,
                             name,
                             victim + 1,
-                            struck,
+                            struck.isPresent()
+                                    ? "agreed after " + Math.round(struck.getAsDouble()) + " ms, "
+                                    : "",
                             healed));
         }
 

@@ -17,11 +17,13 @@ enum Fault {
     /** The node receives, but cannot send. */
     CUT_OUT,
     /** The node sends, but cannot receive. */
-    CUT_IN;
+    CUT_IN,
+    /** The node loses one other node, and both still reach the third. */
+    CUT_PAIR;
 
     /** Returns whether clients still reach the node. */
     boolean keepsServing() {
-        return this == CUT || this == CUT_OUT || this == CUT_IN;
+        return this != KILL && this != STOP && this != PAUSE;
     }
 
     String label() {

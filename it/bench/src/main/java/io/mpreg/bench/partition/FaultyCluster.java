@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -77,15 +78,23 @@ final class FaultyCluster {
      * Strikes a node, and returns the milliseconds until each side agrees within itself. Then
      * changes the catalog on each side.
      */
-    double strike(Fault fault, int victim) throws IOException, InterruptedException {
+    OptionalDouble strike(Fault fault, int victim) throws IOException, InterruptedException {
         Node node = nodes.get(victim);
         switch (fault) {
             case KILL -> servers.kill(node.server);
             case STOP -> ProcessHandle.of(node.server.pid()).ifPresent(ProcessHandle::destroy);
             case PAUSE -> pause(node, true);
-            case CUT -> network.cut(node.id(), node.id());
-            case CUT_OUT -> network.cut(node.id(), null);
-            case CUT_IN -> network.cut(null, node.id());
+            case CUT -> network.cut((from, to) -> from.equals(node.id()) || to.equals(node.id()));
+            case CUT_OUT -> network.cut((from, to) -> from.equals(node.id()));
+            case CUT_IN -> network.cut((from, to) -> to.equals(node.id()));
+            case CUT_PAIR -> {
+                Set<String> pair = Set.of(node.id(), nodes.get((victim + 1) % nodes.size()).id());
+                network.cut((from, to) -> pair.contains(from) && pair.contains(to));
+                // There are no sides that could agree, so only the healing is timed.
+                TimeUnit.SECONDS.sleep(12);
+                nodes.forEach(this::changeCatalog);
+                return OptionalDouble.empty();
+            }
         }
         List<Node> others = new ArrayList<>(nodes);
         others.remove(victim);
@@ -93,7 +102,7 @@ final class FaultyCluster {
                 fault.keepsServing() ? List.of(others, List.of(node)) : List.of(others);
         double millis = awaitAgreement(sides);
         sides.forEach(side -> side.forEach(this::changeCatalog));
-        return millis;
+        return OptionalDouble.of(millis);
     }
 
     /**
@@ -103,7 +112,7 @@ final class FaultyCluster {
     double heal(Fault fault, int victim) throws IOException, InterruptedException {
         Node node = nodes.get(victim);
         if (fault.keepsServing()) {
-            network.cut(null, null);
+            network.heal();
         } else if (fault == Fault.PAUSE) {
             pause(node, false);
         } else {

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiPredicate;
 
 /**
  * Loopback proxies between the nodes, one in front of each. A cut holds back bytes and the ends of
@@ -28,8 +28,7 @@ final class ProxyNetwork implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final Set<String> nodes = ConcurrentHashMap.newKeySet();
-    private @Nullable String mute;
-    private @Nullable String deaf;
+    private BiPredicate<String, String> cut = (from, to) -> false;
 
     /** A task that ends when its sockets close. */
     private interface Work {
@@ -51,15 +50,18 @@ final class ProxyNetwork implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /** Cuts everything that one node sends and everything that one node receives; null for none. */
-    synchronized void cut(@Nullable String from, @Nullable String to) {
-        mute = from;
-        deaf = to;
+    /** Cuts the directions for whose sender and receiver the test holds. */
+    synchronized void cut(BiPredicate<String, String> directions) {
+        cut = directions;
         notifyAll();
     }
 
+    void heal() {
+        cut((from, to) -> false);
+    }
+
     private synchronized void awaitPassage(String from, String to) throws InterruptedException {
-        while (from.equals(mute) || to.equals(deaf)) {
+        while (cut.test(from, to)) {
             wait();
         }
     }
@@ -149,7 +151,7 @@ final class ProxyNetwork implements AutoCloseable {
         for (Closeable each : open) {
             each.close();
         }
-        cut(null, null);
+        heal();
         threads.shutdownNow();
     }
 }

@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jgroups.Address;
-import org.jgroups.BytesMessage;
 import org.jgroups.MergeView;
 import org.jgroups.Receiver;
 import org.jgroups.View;
@@ -130,6 +129,11 @@ public final class ChannelGroup implements Group {
     private void report(View view, GroupStack on, Listener listener) {
         List<Member> all = view.getMembers().stream().map(MemberAddress::member).toList();
         members = Set.copyOf(all);
+        for (Member former : reported) {
+            if (!members.contains(former)) {
+                on.unicast().abandon(new MemberAddress(former));
+            }
+        }
         Map<String, Member> live = new HashMap<>();
         for (Member member : all) {
             live.merge(
@@ -170,7 +174,7 @@ public final class ChannelGroup implements Group {
             return;
         }
         Address address = new MemberAddress(to);
-        on.unicast().down(new BytesMessage(address, message, 0, length));
+        on.unicast().send(address, message, length);
         on.unicast().whenOpen(address, () -> mesh.whenIdle(to, done));
     }
 

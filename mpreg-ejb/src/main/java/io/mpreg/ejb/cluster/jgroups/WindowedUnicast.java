@@ -3,6 +3,7 @@ package io.mpreg.ejb.cluster.jgroups;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.Address;
+import org.jgroups.BytesMessage;
 import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.UNICAST3;
@@ -31,6 +32,15 @@ final class WindowedUnicast extends UNICAST3 {
         private int unacknowledged;
     }
 
+    /** A message of the engine. */
+    private static final class Batch extends BytesMessage {
+        private volatile boolean abandoned;
+
+        Batch(Address to, byte[] array, int length) {
+            super(to, array, 0, length);
+        }
+    }
+
     WindowedUnicast() {
         id = ClassConfigurator.getProtocolId(UNICAST3.class);
         stats = false;
@@ -39,6 +49,33 @@ final class WindowedUnicast extends UNICAST3 {
         xmit_table_msgs_per_row = 4 * WINDOW;
         conn_expiry_timeout = 0;
         log_not_found_msgs = false;
+    }
+
+    void send(Address member, byte[] array, int length) {
+        down(new Batch(member, array, length));
+    }
+
+    /**
+     * Gives up the engine's messages for an excluded member. JGroups would deliver them after a
+     * merge, minutes after their calls have failed; now it repeats only their numbers.
+     */
+    void abandon(Address member) {
+        Table<Message> window = getSendWindow(member);
+        if (window != null) {
+            for (Message message : window) {
+                if (message instanceof Batch batch) {
+                    batch.abandoned = true;
+                }
+            }
+        }
+    }
+
+    @Override
+    protected void resend(Message message) {
+        super.resend(
+                message instanceof Batch batch && batch.abandoned
+                        ? message.copy(false, true)
+                        : message);
     }
 
     /** Runs an action once the member's window has room, or the member has left. */
