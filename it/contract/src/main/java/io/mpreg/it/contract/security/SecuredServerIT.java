@@ -1,5 +1,6 @@
 package io.mpreg.it.contract.security;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -202,7 +203,7 @@ public class SecuredServerIT {
                                                 .body()
                                                 .getBytes(StandardCharsets.UTF_8)))
                         .text("ticket");
-        try (RemoteMpregClient client = Users.client(token::get);
+        try (RemoteMpregClient client = Users.client(() -> requireNonNull(token.get()));
                 Protocol direct = Users.session(brief);
                 Protocol page =
                         Protocol.connect(
