@@ -1,16 +1,11 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.Ulid;
-import jakarta.transaction.NotSupportedException;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
 import javax.sql.DataSource;
 
 /**
@@ -19,7 +14,7 @@ import javax.sql.DataSource;
  *
  * @param context runs a task on the calling thread, in the application's context
  */
-record EnlistmentCheck(InboxTable inbox, Executor context) {
+record EnlistmentCheck(InboxTable inbox, Executor context, TrialTransaction trial) {
 
     private static final System.Logger LOG = System.getLogger(EnlistmentCheck.class.getName());
 
@@ -33,23 +28,17 @@ record EnlistmentCheck(InboxTable inbox, Executor context) {
         Ulid id = new Ulid(random.getMostSignificantBits(), random.getLeastSignificantBits());
         try {
             // The second insert is a duplicate only if the first has survived.
-            return insertAndRollBack(source, id) && !insertAndRollBack(source, id);
-        } catch (SQLException | NamingException | NotSupportedException | SystemException e) {
+            return trial.run(() -> insert(source, id)) && !trial.run(() -> insert(source, id));
+        } catch (Exception e) {
             // The first real use reports such a failure, with its remedy.
             LOG.log(System.Logger.Level.DEBUG, "the data source could not be tested", e);
             return false;
         }
     }
 
-    @SuppressWarnings("BanJNDI") // a constant name
-    private boolean insertAndRollBack(DataSource source, Ulid id)
-            throws SQLException, NamingException, NotSupportedException, SystemException {
-        UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
-        transaction.begin();
+    private boolean insert(DataSource source, Ulid id) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return inbox.insert(connection, "mpreg.enlistment-check", "", id);
-        } finally {
-            transaction.rollback();
         }
     }
 }

@@ -52,7 +52,8 @@ public final class JdbcOutbox {
     private long stuck;
 
     /** Creates the outbox in the data source with the given JNDI name, without touching it. */
-    public JdbcOutbox(String dataSource, NodeTracker node, InstantSource clock) {
+    public JdbcOutbox(
+            String dataSource, NodeTracker node, InstantSource clock, TrialTransaction trial) {
         Application application = node.application();
         TransactionSettings settings = application.settings().transactions();
         this.node = node;
@@ -63,7 +64,7 @@ public final class JdbcOutbox {
                 new Database(
                         dataSource,
                         this::runApart,
-                        new EnlistmentCheck(inbox, application.context())::isOutsideJta);
+                        new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
         this.relay = new OutboxRelay(database, table);
         this.loop = new RelayLoop(application.context(), this::step);
         this.nextRelease = threads.millis();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.naming.InitialContext;
@@ -71,7 +72,8 @@ public final class ApplicationTransactions {
                 new Parts(
                         settings.mode(),
                         new DeferredOperations(application.codec(), clock),
-                        settings.outbox().map(name -> new JdbcOutbox(name, node, clock)));
+                        settings.outbox()
+                                .map(name -> new JdbcOutbox(name, node, clock, this::tryOut)));
         return Objects.requireNonNullElse(parts.compareAndExchange(null, made), made);
     }
 
@@ -96,6 +98,10 @@ public final class ApplicationTransactions {
             }
         }
         return jta;
+    }
+
+    private boolean tryOut(Callable<Boolean> work) throws Exception {
+        return findJta() != null && Jta.tryOut(work);
     }
 
     Optional<TransactionMode> mode() {

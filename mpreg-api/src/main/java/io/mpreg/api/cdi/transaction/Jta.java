@@ -120,6 +120,17 @@ final class Jta {
         }
     }
 
+    /** Runs work in a new transaction, rolls it back, and returns the work's result. */
+    static boolean tryOut(Callable<Boolean> work) throws Exception {
+        UserTransaction transaction = userTransaction();
+        transaction.begin();
+        try {
+            return work.call();
+        } finally {
+            transaction.rollback();
+        }
+    }
+
     /** Returns whether a failure stems from beginning a transaction within another. */
     static boolean isNesting(Throwable failure) {
         return RootCause.chain(failure).stream().anyMatch(NotSupportedException.class::isInstance);
