@@ -22,6 +22,7 @@ import javax.sql.DataSource;
  *
  * <p>The clock stops when all messages are in their queue, so work after the commit counts.
  */
+@SuppressWarnings("BanJNDI") // the names are constants, or come from the deployment descriptor
 public abstract class CostServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.it.contract.Node;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
 
 /** The contract over WebSocket, without an outbox. */
 public class RemotePreparedIT extends TransactionContract {
@@ -18,5 +19,10 @@ public class RemotePreparedIT extends TransactionContract {
     public static WebArchive probe() {
         return Deployments.bundled(
                 "probe", DATABASE, Deployments.JOIN, "mpreg.client.url=" + Node.webSocket());
+    }
+
+    @Test
+    void aRunningConsumerIsNotDeliveredAgain() {
+        assertSlowConsumerRunsOnce();
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.it.contract.transactions;
 import io.mpreg.api.Attachment;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
 
 /** The contract with shared API classes, without an outbox. */
 public class SharedPreparedIT extends TransactionContract {
@@ -16,5 +17,10 @@ public class SharedPreparedIT extends TransactionContract {
     @Deployment(name = "probe", order = 2, testable = false)
     public static WebArchive probe() {
         return Deployments.shared("probe", DATABASE, Deployments.JOIN);
+    }
+
+    @Test
+    void aRunningConsumerIsNotDeliveredAgain() {
+        assertSlowConsumerRunsOnce();
     }
 }

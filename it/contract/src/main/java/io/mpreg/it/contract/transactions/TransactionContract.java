@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.it.probe.transactions.Script;
 import java.time.Duration;
@@ -244,6 +245,9 @@ public abstract class TransactionContract extends NodeFixture {
                                                 .info("slow")
                                                 .map(info -> info.settings().ackTimeout()))
                                 .contains(Duration.ofSeconds(1)));
+        assertThat(client.queues().info("slow").orElseThrow().settings())
+                .returns(5, QueueSettings::maxRetries)
+                .returns(7, QueueSettings::maxDepth);
         client.queues().send("slow", id + "|persist pause|persist");
 
         PROBE.duringPause(

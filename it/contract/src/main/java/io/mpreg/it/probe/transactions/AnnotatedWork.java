@@ -43,7 +43,7 @@ public class AnnotatedWork {
         script.consume(delivery);
     }
 
-    @MpregConsumer(queue = "slow", concurrency = 2)
+    @MpregConsumer(queue = "slow", concurrency = 2, ackTimeout = "1s", maxRetries = 5, maxDepth = 7)
     @Transactional
     public void consumeSlowly(Delivery<String> delivery) throws IOException {
         script.consume(delivery);
