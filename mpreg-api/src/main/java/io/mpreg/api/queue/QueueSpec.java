@@ -29,8 +29,6 @@ import java.util.OptionalInt;
  * @param durability the durability that a message has when its send completes
  * @param singleActive whether only one consumer of a group gets messages at a time
  * @param delay the delay before the first delivery of a message that has no delay of its own
- * @param replicas the number of nodes that store the queue: 1, 3, 5 or 7. A send completes when a
- *     majority has the message on disk
  * @since 0.1
  */
 public record QueueSpec(
@@ -46,8 +44,7 @@ public record QueueSpec(
         Optional<Boolean> keepsDead,
         Optional<Durability> durability,
         boolean singleActive,
-        Optional<Duration> delay,
-        OptionalInt replicas) {
+        Optional<Duration> delay) {
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
@@ -60,41 +57,8 @@ public record QueueSpec(
         Objects.requireNonNull(duplicates, "duplicates");
         Objects.requireNonNull(keepsDead, "keepsDead");
         Objects.requireNonNull(delay, "delay");
-        Objects.requireNonNull(replicas, "replicas");
         Objects.requireNonNull(dedupeWindow, "dedupeWindow");
         Objects.requireNonNull(durability, "durability");
-    }
-
-    /** Creates settings with the default number of replicas. */
-    public QueueSpec(
-            String name,
-            QueueType type,
-            OptionalInt maxDepth,
-            OptionalInt maxRetries,
-            Optional<Duration> ackTimeout,
-            Optional<Duration> timeToLive,
-            Optional<Duration> backoff,
-            Optional<Dedupe> duplicates,
-            Optional<Duration> dedupeWindow,
-            Optional<Boolean> keepsDead,
-            Optional<Durability> durability,
-            boolean singleActive,
-            Optional<Duration> delay) {
-        this(
-                name,
-                type,
-                maxDepth,
-                maxRetries,
-                ackTimeout,
-                timeToLive,
-                backoff,
-                duplicates,
-                dedupeWindow,
-                keepsDead,
-                durability,
-                singleActive,
-                delay,
-                OptionalInt.empty());
     }
 
     /** Creates settings with explicit deduplication and dead-letter choices, and no delay. */
@@ -167,7 +131,6 @@ public record QueueSpec(
                 has.singleActive(),
                 singleActive ? Optional.of(true) : Optional.empty());
         differ(all, "delay", has.delay(), delay);
-        differ(all, "replicas", has.replicas(), boxed(replicas));
         return all;
     }
 
@@ -219,7 +182,6 @@ public record QueueSpec(
         private Optional<Boolean> deadLetter = Optional.empty();
         private Optional<Durability> durability = Optional.empty();
         private boolean singleActive;
-        private OptionalInt replicas = OptionalInt.empty();
         private Optional<Duration> delay = Optional.empty();
 
         private Builder(String name) {
@@ -286,11 +248,6 @@ public record QueueSpec(
             return this;
         }
 
-        public Builder replicas(int nodes) {
-            replicas = OptionalInt.of(nodes);
-            return this;
-        }
-
         public QueueSpec build() {
             return new QueueSpec(
                     name,
@@ -305,8 +262,7 @@ public record QueueSpec(
                     deadLetter,
                     durability,
                     singleActive,
-                    delay,
-                    replicas);
+                    delay);
         }
     }
 }

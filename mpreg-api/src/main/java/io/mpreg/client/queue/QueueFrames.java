@@ -23,9 +23,7 @@ public final class QueueFrames {
                 reply.text("queue"),
                 settings(reply.object("config")),
                 stats(reply.object("stats")),
-                reply.flag("paused"),
-                reply.optionalText("leader"),
-                reply.texts("replicas"));
+                reply.flag("paused"));
     }
 
     static QueueSettings settings(Fields config) {
@@ -41,8 +39,7 @@ public final class QueueFrames {
                 config.flag("deadLetter"),
                 config.choice("durability", Durability.class, Durability.DISK),
                 config.flag("singleActive"),
-                config.has("delayMs") ? config.millis("delayMs") : Duration.ZERO,
-                config.has("replicas") ? config.integer("replicas") : 1);
+                config.has("delayMs") ? config.millis("delayMs") : Duration.ZERO);
     }
 
     private static QueueStats stats(Fields stats) {

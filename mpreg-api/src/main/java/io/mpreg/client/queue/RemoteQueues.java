@@ -4,7 +4,6 @@ import static java.util.function.Function.identity;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ValueCodec;
@@ -86,7 +85,6 @@ public final class RemoteQueues implements QueueClient {
                         .with("singleActive", spec.singleActive())
                         .millis("delayMs", spec.delay());
         spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
-        spec.replicas().ifPresent(nodes -> request.with("replicas", nodes));
         spec.maxDepth().ifPresent(depth -> request.with("maxDepth", depth));
         spec.maxRetries().ifPresent(times -> request.with("maxRetries", times));
         return request;
@@ -106,13 +104,6 @@ public final class RemoteQueues implements QueueClient {
     @Override
     public boolean create(QueueSpec spec) {
         Fields reply = ask(described("queue.create", spec));
-        if (spec.replicas().orElse(1) != 1 && !reply.has("replicas")) {
-            throw MpregRequestException.field(
-                    "replicas",
-                    "the node is too old for it, so queue '"
-                            + spec.name()
-                            + "' exists without replicas; delete the queue and upgrade the node");
-        }
         Map<?, ?> differs = reply.object("differs").fields();
         if (!differs.isEmpty()) {
             LOG.log(

@@ -30,7 +30,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one queue's {@link QueueState} on this node: supplies the lock and the time, and carries out
@@ -66,9 +65,6 @@ public final class LiveQueue {
     private final QueueWriter writer;
     private final Settlements settlements;
     private volatile boolean closed;
-
-    /** The refusal of a queue that this node no longer leads. */
-    private volatile @Nullable MpregException deposed;
 
     /** True if the store had no space for the current definition. */
     private volatile boolean unsaved;
@@ -288,7 +284,7 @@ public final class LiveQueue {
                                             s.groups().stored(),
                                             bindings.all(),
                                             owner));
-            if (!closed || deposed != null) {
+            if (!closed) {
                 shared.store.save(current);
             }
             unsaved = false;
@@ -318,7 +314,6 @@ public final class LiveQueue {
         run(s -> s.groups().join(groupName));
         return call(
                 s -> {
-                    checkOpen();
                     ConsumerGroup group = s.groups().join(groupName);
                     LocalConsumer consumer =
                             new LocalConsumer(
@@ -336,10 +331,6 @@ public final class LiveQueue {
     }
 
     int take(LocalConsumer consumer, LocalDelivery[] into) {
-        if (!shared.store.mayDeliver() && !consumer.isGone()) {
-            refused(consumer);
-            return 0;
-        }
         beginStep();
         try {
             return state.take(consumer, into);
@@ -348,10 +339,7 @@ public final class LiveQueue {
         }
     }
 
-    /**
-     * Suspends a consumer for a moment, because its executor has refused a task or the lease is
-     * over.
-     */
+    /** Suspends a consumer for a moment, because its executor has refused a task. */
     void refused(LocalConsumer consumer) {
         run(s -> s.groups().refused(consumer));
         shared.platform.timers().schedule(RETRY, () -> run(s -> s.groups().retry(consumer)));
@@ -388,17 +376,6 @@ public final class LiveQueue {
         run(s -> s.groups().pause(true));
         timer.off();
         bindings.clear();
-    }
-
-    /**
-     * Closes a queue that this node no longer leads, and ends its consumers without waiting for
-     * their listeners.
-     */
-    public void depose(MpregException reason) {
-        deposed = reason;
-        close();
-        consumers().forEach(consumer -> consumer.deposed(reason));
-        run(s -> capacity.close());
     }
 
     public boolean isClosed() {
@@ -451,8 +428,7 @@ public final class LiveQueue {
 
     void checkOpen() {
         if (closed) {
-            MpregException reason = deposed;
-            throw reason != null ? reason : MpregRequestException.notFound("queue", name);
+            throw MpregRequestException.notFound("queue", name);
         }
     }
 

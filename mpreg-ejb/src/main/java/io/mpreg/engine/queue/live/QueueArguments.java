@@ -33,7 +33,7 @@ public final class QueueArguments {
     /** Validates a change of a queue's settings and returns the result. */
     static QueueSettings changed(QueueSpec spec, QueueSettings current) {
         Map<String, QueueSpec.Difference> fixed = spec.differences(current);
-        fixed.keySet().retainAll(Set.of("type", "durability", "singleActive", "replicas"));
+        fixed.keySet().retainAll(Set.of("type", "durability", "singleActive"));
         if (!fixed.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
@@ -44,8 +44,7 @@ public final class QueueArguments {
                             + "; leave them out, or delete the queue and create it again",
                     Map.of("queue", spec.name(), "field", fixed.keySet().iterator().next()));
         }
-        return settings(spec, current, current.type(), current.singleActive())
-                .withReplicas(current.replicas());
+        return settings(spec, current, current.type(), current.singleActive());
     }
 
     private static QueueSettings settings(

@@ -89,8 +89,7 @@ public final class QueueOperations {
                         : Optional.empty(),
                 fields.choice("durability", Durability.class),
                 fields.flag("singleActive", false),
-                fields.millis("delayMs"),
-                whole(fields, "replicas", 1));
+                fields.millis("delayMs"));
     }
 
     private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -131,27 +130,21 @@ public final class QueueOperations {
 
     private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
         QueueSpec spec = spec(fields);
-        boolean created = of(session).create(spec);
-        Optional<QueueSettings> existing =
-                created ? Optional.empty() : of(session).info(spec.name()).map(QueueInfo::settings);
+        if (of(session).create(spec)) {
+            answer.ok("created", true);
+            return;
+        }
         Map<String, Object> differs = new LinkedHashMap<>();
-        existing.map(spec::differences)
+        of(session)
+                .info(spec.name())
+                .map(info -> spec.differences(info.settings()))
                 .orElse(Map.of())
                 .forEach((name, one) -> differ(differs, name, one));
-        List<Object> reply = new ArrayList<>(List.of("created", created));
-        if (!differs.isEmpty()) {
-            reply.addAll(List.of("differs", differs));
+        if (differs.isEmpty()) {
+            answer.ok("created", false);
+        } else {
+            answer.ok("created", false, "differs", differs);
         }
-        // A node of version 0.1 ignores the field, which a client can tell by its absence here.
-        spec.replicas()
-                .ifPresent(
-                        asked ->
-                                reply.addAll(
-                                        List.of(
-                                                "replicas",
-                                                existing.map(QueueSettings::replicas)
-                                                        .orElse(asked))));
-        answer.ok(reply.toArray());
     }
 
     /*
@@ -188,48 +181,26 @@ public final class QueueOperations {
                         .info(name)
                         .orElseThrow(() -> MpregRequestException.notFound("queue", name));
         answer.ok(
-                "queue",
-                info.name(),
-                "config",
-                settings(info.settings()),
-                "stats",
-                stats(info.stats()),
-                "paused",
-                info.paused(),
-                "leader",
-                info.leader().orElse(null),
-                "replicas",
-                info.replicas());
+                "queue", info.name(),
+                "config", settings(info.settings()),
+                "stats", stats(info.stats()),
+                "paused", info.paused());
     }
 
     private static Map<String, Object> settings(QueueSettings settings) {
         return WireValues.object(
-                "type",
-                settings.type(),
-                "maxDepth",
-                settings.maxDepth(),
-                "maxRetries",
-                settings.maxRetries(),
-                "ackTimeoutMs",
-                WireValues.millis(settings.ackTimeout()),
-                "ttlMs",
-                settings.timeToLive().map(WireValues::millis).orElse(null),
-                "backoffMs",
-                WireValues.millis(settings.backoff()),
-                "dedupe",
-                settings.dedupe(),
-                "dedupeWindowMs",
-                WireValues.millis(settings.dedupeWindow()),
-                "deadLetter",
-                settings.deadLetter(),
-                "durability",
-                settings.durability(),
-                "singleActive",
-                settings.singleActive(),
-                "delayMs",
-                WireValues.millis(settings.delay()),
-                "replicas",
-                settings.replicas());
+                "type", settings.type(),
+                "maxDepth", settings.maxDepth(),
+                "maxRetries", settings.maxRetries(),
+                "ackTimeoutMs", WireValues.millis(settings.ackTimeout()),
+                "ttlMs", settings.timeToLive().map(WireValues::millis).orElse(null),
+                "backoffMs", WireValues.millis(settings.backoff()),
+                "dedupe", settings.dedupe(),
+                "dedupeWindowMs", WireValues.millis(settings.dedupeWindow()),
+                "deadLetter", settings.deadLetter(),
+                "durability", settings.durability(),
+                "singleActive", settings.singleActive(),
+                "delayMs", WireValues.millis(settings.delay()));
     }
 
     private static Map<String, Object> stats(QueueStats stats) {
