@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,6 +196,14 @@ public final class CacheEngine implements AutoCloseable {
         Set<String> names = new TreeSet<>();
         core.regions().all().forEach(region -> names.add(region.name()));
         return names;
+    }
+
+    /**
+     * Reports the name of each present and new region with true, and of each removed one with
+     * false.
+     */
+    public void watchNames(BiConsumer<String, Boolean> watcher) {
+        core.regions().watchNames(watcher);
     }
 
     /**

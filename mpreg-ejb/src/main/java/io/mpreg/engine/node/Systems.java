@@ -191,6 +191,8 @@ final class Systems implements AutoCloseable {
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
         rpc.join(members, monitor::gauge);
+        queues.watchNames(members.catalog().names("queue"));
+        cache.watchNames(members.catalog().names("region"));
         MembershipEvents.register(this, members);
         members.start();
     }

@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ public final class QueueEngine implements AutoCloseable {
     private final ReentrantLock creationLock = new ReentrantLock();
     private final TopicSender topicSending;
     private final DeferredSends deferred;
+    private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
     private int numbers;
     private volatile boolean closed;
 
@@ -165,6 +167,19 @@ public final class QueueEngine implements AutoCloseable {
         return queue == null ? get(name) : queue;
     }
 
+    /**
+     * Reports the name of each present and new queue with true, and of each deleted one with false.
+     */
+    public void watchNames(BiConsumer<String, Boolean> watcher) {
+        creationLock.lock();
+        try {
+            nameWatcher = watcher;
+            queues.keySet().forEach(name -> watcher.accept(name, true));
+        } finally {
+            creationLock.unlock();
+        }
+    }
+
     List<String> names() {
         checkOpen();
         return queues.keySet().stream().sorted().toList();
@@ -219,6 +234,7 @@ public final class QueueEngine implements AutoCloseable {
             }
             numbers++;
             queues.put(name, queue);
+            nameWatcher.accept(name, true);
             return true;
         } finally {
             creationLock.unlock();
@@ -234,6 +250,7 @@ public final class QueueEngine implements AutoCloseable {
             if (queue == null) {
                 return false;
             }
+            nameWatcher.accept(name, false);
             queue.close();
         } finally {
             creationLock.unlock();

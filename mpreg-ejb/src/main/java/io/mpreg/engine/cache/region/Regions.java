@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class Regions {
     private final Map<String, Long> removed = new HashMap<>();
 
     private final Map<String, String> owners = new HashMap<>();
+    private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
     private long formerUses;
     private boolean closed;
 
@@ -109,6 +111,7 @@ public final class Regions {
         }
         Region region = new Region(name, spec, settings, shared, coordination);
         regions.put(name, region);
+        nameWatcher.accept(name, true);
         if (closed) {
             region.close();
         }
@@ -123,6 +126,7 @@ public final class Regions {
         owners.remove(name);
         Region region = regions.remove(name);
         if (region != null) {
+            nameWatcher.accept(name, false);
             region.remove();
             formerUses += uses(region);
         }
@@ -159,6 +163,11 @@ public final class Regions {
             left -= share.region().reclaim(part, last);
             all -= share.held();
         }
+    }
+
+    public synchronized void watchNames(BiConsumer<String, Boolean> watcher) {
+        nameWatcher = watcher;
+        regions.keySet().forEach(name -> watcher.accept(name, true));
     }
 
     public Collection<Region> all() {

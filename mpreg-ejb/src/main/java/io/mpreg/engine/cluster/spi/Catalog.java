@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster.spi;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,17 @@ public interface Catalog {
      * key.
      */
     void remove(String kind, String key);
+
+    /** Returns a function that adds (true) or removes (false) an entry without a value. */
+    default BiConsumer<String, Boolean> names(String kind) {
+        return (name, exists) -> {
+            if (exists) {
+                put(kind, name, new byte[0]);
+            } else {
+                remove(kind, name);
+            }
+        };
+    }
 
     /** Returns a copy of the entries of a member, which may be this one. */
     Map<String, byte[]> entries(Member owner, String kind);
