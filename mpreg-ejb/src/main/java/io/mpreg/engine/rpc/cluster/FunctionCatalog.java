@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -40,8 +41,8 @@ public final class FunctionCatalog {
 
     // Guarded by this.
     private final Map<String, Listed> byKey = new HashMap<>();
-    private final Map<String, TreeSet<Listed>> byName = new HashMap<>();
-    private final Map<String, TreeSet<Listed>> byFunctionId = new HashMap<>();
+    private final Map<String, SortedSet<Listed>> byName = new HashMap<>();
+    private final Map<String, SortedSet<Listed>> byFunctionId = new HashMap<>();
 
     private record Listed(
             String key, Provider provider, FunctionEntry entry, Runnable standingChanged) {
@@ -120,8 +121,8 @@ public final class FunctionCatalog {
         return serving(byName, function).anyMatch(listed -> !listed.provider.reach().isLocal());
     }
 
-    private Stream<Listed> serving(Map<String, TreeSet<Listed>> index, String key) {
-        TreeSet<Listed> all = index.get(key);
+    private Stream<Listed> serving(Map<String, SortedSet<Listed>> index, String key) {
+        SortedSet<Listed> all = index.get(key);
         return all == null
                 ? Stream.empty()
                 : all.stream().filter(listed -> providers.suspension(listed.provider).isEmpty());
@@ -169,7 +170,7 @@ public final class FunctionCatalog {
         byFunctionId
                 .computeIfAbsent(offer.functionId(), id -> new TreeSet<>(Listed.OLDEST_FIRST))
                 .add(listed);
-        TreeSet<Listed> all =
+        SortedSet<Listed> all =
                 byName.computeIfAbsent(offer.name(), name -> new TreeSet<>(Listed.OLDEST_FIRST));
         Listed before = all.isEmpty() ? listed : all.first();
         all.add(listed);
@@ -186,7 +187,7 @@ public final class FunctionCatalog {
         providers.unlist(listed.provider);
         byFunctionId.computeIfPresent(
                 offer.functionId(), (id, all) -> all.remove(listed) && all.isEmpty() ? null : all);
-        TreeSet<Listed> all = Objects.requireNonNull(byName.get(offer.name()));
+        SortedSet<Listed> all = Objects.requireNonNull(byName.get(offer.name()));
         Listed before = all.first();
         all.remove(listed);
         if (all.isEmpty()) {
@@ -196,7 +197,7 @@ public final class FunctionCatalog {
         }
     }
 
-    private void judgeAgain(TreeSet<Listed> all, Listed formerHolder) {
+    private void judgeAgain(SortedSet<Listed> all, Listed formerHolder) {
         if (!all.first().entry.holdsLike(formerHolder.entry)) {
             all.forEach(listed -> judge(listed, all.first()));
         }
