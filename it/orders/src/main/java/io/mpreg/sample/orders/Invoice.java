@@ -20,7 +20,7 @@ public class Invoice {
     private long cents;
 
     @Column(name = "written_at")
-    private long writtenAt;
+    private Long writtenAt = 0L; // boxed, so that an outer join can yield null
 
     /** Creates an empty invoice for JPA. */
     protected Invoice() {}
