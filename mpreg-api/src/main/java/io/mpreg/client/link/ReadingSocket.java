@@ -57,7 +57,7 @@ public final class ReadingSocket implements AutoCloseable {
      * @param address the address to connect to; TLS verifies the host of the URL
      * @param tls the context for {@code wss}
      * @param limit the longest wait for each step and each read, until {@link #readToEnd}
-     * @throws MpregException if the server answers with an HTTP status other than 101
+     * @throws io.mpreg.api.MpregException if the server answers with an HTTP status other than 101
      */
     public void connect(
             URI url,

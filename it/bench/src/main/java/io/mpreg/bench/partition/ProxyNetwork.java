@@ -14,10 +14,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 
 /**
@@ -83,14 +83,14 @@ final class ProxyNetwork implements AutoCloseable {
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
             caller.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            AtomicReference<String> name = new AtomicReference<>("");
+            CompletableFuture<String> name = new CompletableFuture<>();
             run(
                     () -> {
                         try (caller) {
-                            copy(server, caller, () -> awaitPassage(node.node(), name.get()));
+                            copy(server, caller, () -> awaitPassage(node.node(), name.getNow("")));
                         }
                     });
-            Work passage = () -> awaitPassage(name.get(), node.node());
+            Work passage = () -> awaitPassage(name.getNow(""), node.node());
             identify(
                     new DataInputStream(caller.getInputStream()),
                     server.getOutputStream(),
@@ -104,7 +104,7 @@ final class ProxyNetwork implements AutoCloseable {
 
     /* All callers have the same address, so only the handshake tells which node calls. */
     private void identify(
-            DataInputStream in, OutputStream out, AtomicReference<String> name, Work passage)
+            DataInputStream in, OutputStream out, CompletableFuture<String> name, Work passage)
             throws IOException, InterruptedException {
         StringBuilder request = new StringBuilder();
         while (request.indexOf("\r\n\r\n") < 0) {
@@ -112,7 +112,7 @@ final class ProxyNetwork implements AutoCloseable {
         }
         passage.run();
         out.write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
-        while (name.get().isEmpty()) {
+        while (!name.isDone()) {
             int opcode = in.readByte() & 0x0F;
             int shortLength = in.readByte() & 0x7F;
             int length = shortLength < 126 ? shortLength : in.readUnsignedShort();
@@ -126,7 +126,7 @@ final class ProxyNetwork implements AutoCloseable {
             nodes.stream()
                     .filter(new String(array, StandardCharsets.ISO_8859_1)::contains)
                     .max(Comparator.comparingInt(String::length))
-                    .ifPresent(name::set);
+                    .ifPresent(name::complete);
             ByteBuffer frame = new FrameMasker().encode(opcode, array, length);
             passage.run();
             out.write(array, frame.position(), frame.remaining());

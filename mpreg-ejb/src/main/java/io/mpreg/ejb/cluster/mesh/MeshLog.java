@@ -36,7 +36,12 @@ final class MeshLog {
     }
 
     void refusal(String peer, PeerRefusedException refusal) {
-        String text = "no cluster with " + peer + ": " + LogText.of(refusal);
+        // The text of a failure may be longer than that of a value.
+        String reason =
+                LogText.of(refusal)
+                        .toString()
+                        .replace(PeerRefusedException.class.getName() + ": ", "");
+        String text = "no cluster with " + peer + ": " + reason;
         report(text, text, refusal.mayPass() ? patience : 0);
     }
 

@@ -40,11 +40,6 @@ final class PeerRefusedException extends IOException {
         return String.valueOf(getMessage());
     }
 
-    @Override
-    public String toString() {
-        return reason();
-    }
-
     byte[] toFrame() {
         return MeshFrames.of(
                 MeshFrames.REFUSAL,
