@@ -36,6 +36,7 @@ final class Advertiser {
     private record Extras(Set<Demand> demands, Set<TopicPattern> patterns) {}
 
     private final Catalog catalog;
+    private final int exactPatterns;
     private final ExchangeContext shared;
     private final Executor workers;
 
@@ -53,7 +54,8 @@ final class Advertiser {
 
     private boolean withdrawing;
 
-    Advertiser(Catalog catalog, ExchangeContext shared, Executor workers) {
+    Advertiser(int exactPatterns, Catalog catalog, ExchangeContext shared, Executor workers) {
+        this.exactPatterns = exactPatterns;
         this.catalog = catalog;
         this.shared = shared;
         this.workers = workers;
@@ -139,7 +141,9 @@ final class Advertiser {
 
     private PatternSummary summary(Demand demand) {
         return new PatternSummary(
-                key -> enter(demand.kind(), key), key -> obsolete.add(new Key(demand.kind(), key)));
+                exactPatterns,
+                key -> enter(demand.kind(), key),
+                key -> obsolete.add(new Key(demand.kind(), key)));
     }
 
     private void enter(String kind, String key) {

@@ -58,7 +58,12 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     public ClusterTopics(
             Cluster cluster, UnifiedRouter router, LocalExchange local, MemoryBudget memory) {
         peers = new TopicPeers(cluster, local.shared(), memory);
-        advertiser = new Advertiser(cluster.catalog(), local.shared(), peers::execute);
+        advertiser =
+                new Advertiser(
+                        cluster.settings().maxInterests(),
+                        cluster.catalog(),
+                        local.shared(),
+                        peers::execute);
         interests = new RemoteInterests(cluster.catalog(), local.shared());
         waits = new WaitLeases(peers);
         relay = new GroupRelay(peers);

@@ -22,8 +22,6 @@ import java.util.function.Consumer;
  * <p><b>Threads.</b> Not thread-safe.
  */
 final class PatternSummary {
-    /** The number of distinct patterns up to which a summary is exact. */
-    static final int EXACT_PATTERNS = 20_000;
 
     /** The heap that a generalised summary may take on another node. */
     private static final long MAX_BYTES = 512 << 10;
@@ -47,8 +45,8 @@ final class PatternSummary {
 
     private long bytes;
 
-    PatternSummary(Consumer<String> enter, Consumer<String> leave) {
-        this(EXACT_PATTERNS, MAX_BYTES, enter, leave);
+    PatternSummary(int limit, Consumer<String> enter, Consumer<String> leave) {
+        this(limit, MAX_BYTES, enter, leave);
     }
 
     PatternSummary(int limit, long maxBytes, Consumer<String> enter, Consumer<String> leave) {

@@ -63,7 +63,7 @@ class PatternSummaryTest {
 
     @Test
     void twoMillionPatternsTakeFewEntriesAndLeaveSmallBranchesExact() {
-        PatternSummary summary = new PatternSummary(entries::add, entries::remove);
+        PatternSummary summary = new PatternSummary(20_000, entries::add, entries::remove);
         summary.add("orders.*.created");
         int most = 0;
         for (int i = 0; i < 2_000_000; i++) {
