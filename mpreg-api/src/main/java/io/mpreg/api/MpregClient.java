@@ -25,8 +25,8 @@ import io.mpreg.api.transaction.TransactionClient;
  * }</pre>
  *
  * <p>The same interface works in the node's own server, through the bridge, and over WebSocket; see
- * {@link #attachment()}. A node stands alone: it shares no functions, messages or entries with
- * other nodes.
+ * {@link #attachment()}. The nodes of a cluster share functions and publications; queues and caches
+ * are per node.
  *
  * <p><b>Threads.</b> Thread-safe.
  *

@@ -3,8 +3,8 @@ package io.mpreg.api;
 import java.util.Locale;
 
 /**
- * The systems that routing and monitoring distinguish. {@link #FEDERATION} is reserved: a node
- * stands alone.
+ * The systems that routing and monitoring distinguish. {@link #FEDERATION} is reserved: there is no
+ * federation.
  *
  * @since 0.1
  */

@@ -53,10 +53,7 @@ public record EventDependency(
         boolean required,
         @Nullable Object defaultValue) {
 
-    /**
-     * The source of an event. {@link #FEDERATION_SYNC} is reserved: a node stands alone and has no
-     * such events.
-     */
+    /** The source of an event. {@link #FEDERATION_SYNC} is reserved: there is no federation. */
     public enum Type {
         RPC_COMMAND,
         QUEUE_MESSAGE,
