@@ -8,6 +8,7 @@ import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.topic.PatternSummary;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.EnumMap;

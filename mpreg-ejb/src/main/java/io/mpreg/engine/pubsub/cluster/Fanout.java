@@ -181,7 +181,7 @@ final class Fanout implements Forwarder {
         /** The groups with candidates on other nodes. */
         private Map<String, GroupCandidates> spanning = Map.of();
 
-        /** Those of them that this node serves. */
+        /** The spanning groups that this node serves. */
         private List<SubscriberGroup> served = List.of();
 
         private @Nullable StorageOutcomes outcomes;

@@ -7,6 +7,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.GroupShare;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.topic.PatternSummary;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
 import java.util.Map;

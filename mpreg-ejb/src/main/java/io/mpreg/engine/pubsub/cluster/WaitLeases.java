@@ -9,6 +9,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.WaitList;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.topic.PatternSummary;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;

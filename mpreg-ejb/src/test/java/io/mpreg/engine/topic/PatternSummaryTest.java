@@ -1,8 +1,7 @@
-package io.mpreg.engine.pubsub.cluster;
+package io.mpreg.engine.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.pubsub.cluster;
+package io.mpreg.engine.topic;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
-final class PatternSummary {
+public final class PatternSummary {
 
     /** The heap that a generalised summary may take on another node. */
     private static final long MAX_BYTES = 512 << 10;
@@ -45,7 +45,8 @@ final class PatternSummary {
 
     private long bytes;
 
-    PatternSummary(int limit, Consumer<String> enter, Consumer<String> leave) {
+    /** Creates an empty summary that reports the patterns that enter and leave it. */
+    public PatternSummary(int limit, Consumer<String> enter, Consumer<String> leave) {
         this(limit, MAX_BYTES, enter, leave);
     }
 
@@ -56,7 +57,7 @@ final class PatternSummary {
         this.leave = leave;
     }
 
-    void add(String pattern) {
+    public void add(String pattern) {
         if (patterns.merge(pattern, 1, Integer::sum) > 1) {
             return;
         }
@@ -78,7 +79,7 @@ final class PatternSummary {
         }
     }
 
-    void remove(String pattern) {
+    public void remove(String pattern) {
         if (!releases(patterns, pattern)) {
             return;
         }
@@ -102,7 +103,7 @@ final class PatternSummary {
     }
 
     /** Decrements a count; returns whether that removed the key. */
-    static <K> boolean releases(Map<K, Integer> counts, K key) {
+    public static <K> boolean releases(Map<K, Integer> counts, K key) {
         return counts.containsKey(key)
                 && counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1)
                         == null;
