@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  * <p><b>Threads.</b> Immutable.
  *
  * @param name 1 to 200 characters: letters, digits and {@code . _ - : / @ % + =}
- * @param type the order of delivery
+ * @param order the order of delivery
  * @param maxDepth the capacity in messages
  * @param maxRetries the number of redeliveries before a message becomes a dead letter
  * @param ackTimeout the time that a delivery may stay unsettled
@@ -27,13 +27,13 @@ import java.util.OptionalInt;
  * @param dedupeWindow the time for which deduplication keys are remembered
  * @param keepsDead whether undeliverable messages are kept as dead letters
  * @param durability the durability that a message has when its send completes
- * @param singleActive whether only one consumer of a group gets messages at a time
+ * @param oneActive whether only one consumer of a group gets messages at a time
  * @param delay the delay before the first delivery of a message that has no delay of its own
  * @since 0.1
  */
 public record QueueSpec(
         String name,
-        QueueType type,
+        Optional<QueueType> order,
         OptionalInt maxDepth,
         OptionalInt maxRetries,
         Optional<Duration> ackTimeout,
@@ -43,12 +43,12 @@ public record QueueSpec(
         Optional<Duration> dedupeWindow,
         Optional<Boolean> keepsDead,
         Optional<Durability> durability,
-        boolean singleActive,
+        Optional<Boolean> oneActive,
         Optional<Duration> delay) {
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
-        Objects.requireNonNull(type, "type");
+        Objects.requireNonNull(order, "order");Objects.requireNonNull(oneActive, "oneActive");
         Objects.requireNonNull(maxDepth, "maxDepth");
         Objects.requireNonNull(maxRetries, "maxRetries");
         Objects.requireNonNull(ackTimeout, "ackTimeout");
@@ -91,6 +91,18 @@ public record QueueSpec(
                 Optional.empty());
     }
 
+/** Creates settings in which {@link QueueType#FIFO} and a false {@code singleActive} count as not set. */
+public QueueSpec(String name, QueueType type, OptionalInt maxDepth, OptionalInt maxRetries, Optional<Duration> ackTimeout, Optional<Duration> timeToLive, Optional<Duration> backoff, Optional<Dedupe> duplicates, Optional<Duration> dedupeWindow, Optional<Boolean> keepsDead, Optional<Durability> durability, boolean singleActive, Optional<Duration> delay) {
+this(name, Optional.of(type).filter(one -> one != QueueType.FIFO), maxDepth, maxRetries, ackTimeout, timeToLive, backoff, duplicates, dedupeWindow, keepsDead, durability, singleActive ? Optional.of(true) : Optional.empty(), delay);
+}
+
+/** Returns the order of delivery; {@link QueueType#FIFO} if it is not set. */
+public QueueType type() { return order.orElse(QueueType.FIFO); }
+
+/** Returns whether only one consumer of a group is active; false if that is not set. */
+public boolean singleActive() { return oneActive.orElse(false); }
+
+
     /** Returns the deduplication mode; {@link Dedupe#OFF} if it is not set. */
     public Dedupe dedupe() {
         return duplicates.orElse(Dedupe.OFF);
@@ -115,7 +127,7 @@ public record QueueSpec(
      */
     public Map<String, Difference> differences(QueueSettings has) {
         Map<String, Difference> all = new LinkedHashMap<>();
-        differ(all, "type", has.type(), Optional.of(type).filter(one -> one != QueueType.FIFO));
+        differ(all, "type", has.type(), order.filter(one -> one != QueueType.FIFO));
         differ(all, "maxDepth", has.maxDepth(), boxed(maxDepth));
         differ(all, "maxRetries", has.maxRetries(), boxed(maxRetries));
         differ(all, "ackTimeout", has.ackTimeout(), ackTimeout);
@@ -128,8 +140,7 @@ public record QueueSpec(
         differ(
                 all,
                 "singleActive",
-                has.singleActive(),
-                singleActive ? Optional.of(true) : Optional.empty());
+                has.singleActive(), oneActive.filter(Boolean::booleanValue));
         differ(all, "delay", has.delay(), delay);
         return all;
     }
@@ -171,7 +182,7 @@ public record QueueSpec(
     /** A builder of queue settings. <b>Not</b> thread-safe. */
     public static final class Builder {
         private final String name;
-        private QueueType type = QueueType.FIFO;
+        private Optional<QueueType> type = Optional.empty();
         private OptionalInt maxDepth = OptionalInt.empty();
         private OptionalInt maxRetries = OptionalInt.empty();
         private Optional<Duration> ackTimeout = Optional.empty();
@@ -181,7 +192,7 @@ public record QueueSpec(
         private Optional<Duration> dedupeWindow = Optional.empty();
         private Optional<Boolean> deadLetter = Optional.empty();
         private Optional<Durability> durability = Optional.empty();
-        private boolean singleActive;
+        private Optional<Boolean> singleActive = Optional.empty();
         private Optional<Duration> delay = Optional.empty();
 
         private Builder(String name) {
@@ -189,7 +200,7 @@ public record QueueSpec(
         }
 
         public Builder type(QueueType value) {
-            type = value;
+            type = Optional.of(value);
             return this;
         }
 
@@ -239,7 +250,7 @@ public record QueueSpec(
         }
 
         public Builder singleActive(boolean value) {
-            singleActive = value;
+            singleActive = Optional.of(value);
             return this;
         }
 

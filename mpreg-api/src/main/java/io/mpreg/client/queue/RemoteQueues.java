@@ -75,16 +75,17 @@ public final class RemoteQueues implements QueueClient {
     private static Request described(String op, QueueSpec spec) {
         Request request =
                 on(op, spec.name())
-                        .with("type", spec.type().name())
+                        .with("type", spec.order())
                         .millis("ackTimeoutMs", spec.ackTimeout())
                         .millis("ttlMs", spec.timeToLive())
                         .millis("backoffMs", spec.backoff())
                         .with("dedupe", spec.duplicates())
                         .millis("dedupeWindowMs", spec.dedupeWindow())
                         .with("durability", spec.durability())
-                        .with("singleActive", spec.singleActive())
+                        
                         .millis("delayMs", spec.delay());
-        spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
+        spec.oneActive().ifPresent(single -> request.with("singleActive", single));
+spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
         spec.maxDepth().ifPresent(depth -> request.with("maxDepth", depth));
         spec.maxRetries().ifPresent(times -> request.with("maxRetries", times));
         return request;
@@ -93,9 +94,6 @@ public final class RemoteQueues implements QueueClient {
     @Override
     public QueueSettings configure(QueueSpec spec) {
         Request request = described("queue.configure", spec);
-        // In a specification these two values stand for "unchanged".
-        request.fields().remove("type", QueueType.FIFO.name());
-        request.fields().remove("singleActive", false);
         return QueueFrames.settings(
                 ClientFailures.awaitNewOperation(request.op(), connection.request(request))
                         .object("config"));

@@ -32,20 +32,17 @@ public final class QueueArguments {
 
     /** Validates a change of a queue's settings and returns the result. */
     static QueueSettings changed(QueueSpec spec, QueueSettings current) {
-        Map<String, QueueSpec.Difference> fixed = spec.differences(current);
-        fixed.keySet().retainAll(Set.of("type", "durability", "singleActive"));
-        if (!fixed.isEmpty()) {
-            throw MpregException.of(
-                    ErrorCode.CONFLICT,
-                    "queue '"
-                            + spec.name()
-                            + "' has settings that cannot change: "
-                            + fixed
-                            + "; leave them out, or delete the queue and create it again",
-                    Map.of("queue", spec.name(), "field", fixed.keySet().iterator().next()));
-        }
-        return settings(spec, current, current.type(), current.singleActive());
-    }
+        requireUnchanged(spec, "type", current.type(), spec.order());
+requireUnchanged(spec, "durability", current.durability(), spec.durability());
+requireUnchanged(spec, "singleActive", current.singleActive(), spec.oneActive());
+return settings(spec, current, current.type(), current.singleActive());
+}
+
+private static void requireUnchanged(QueueSpec spec, String field, Object has, Optional<?> asked) {
+if (asked.isPresent() && !asked.get().equals(has)) {
+throw MpregException.of(ErrorCode.CONFLICT, "queue '" + spec.name() + "' has " + field + " " + has + ", which cannot change; leave it out, or delete the queue and create it again", Map.of("queue", spec.name(), "field", field));
+}
+}
 
     private static QueueSettings settings(
             QueueSpec spec, QueueSettings defaults, QueueType type, boolean singleActive) {

@@ -76,7 +76,7 @@ public final class QueueOperations {
     private static QueueSpec spec(RequestFields fields) {
         return new QueueSpec(
                 queue(fields),
-                fields.choice("type", QueueType.class, QueueType.FIFO),
+                fields.choice("type", QueueType.class),
                 whole(fields, "maxDepth", 1),
                 whole(fields, "maxRetries", 0),
                 fields.millis("ackTimeoutMs"),
@@ -84,51 +84,17 @@ public final class QueueOperations {
                 fields.millis("backoffMs"),
                 fields.choice("dedupe", Dedupe.class),
                 fields.millis("dedupeWindowMs"),
-                fields.has("deadLetter")
-                        ? Optional.of(fields.flag("deadLetter", true))
-                        : Optional.empty(),
+                flag(fields, "deadLetter"),
                 fields.choice("durability", Durability.class),
-                fields.flag("singleActive", false),
+                flag(fields, "singleActive"),
                 fields.millis("delayMs"));
     }
 
     private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
-        QueueSpec spec = spec(fields);
-        if (fields.has("type") || fields.has("singleActive")) {
-            of(session)
-                    .info(spec.name())
-                    .ifPresent(
-                            info -> {
-                                // A specification cannot tell FIFO and false from an absent value.
-                                requireUnchanged(
-                                        fields, "type", info.settings().type(), spec.type());
-                                requireUnchanged(
-                                        fields,
-                                        "singleActive",
-                                        info.settings().singleActive(),
-                                        spec.singleActive());
-                            });
-        }
-        answer.ok("config", settings(of(session).configure(spec)));
-    }
+        answer.ok("config", settings(of(session).configure(spec(fields))));
+}
 
-    private static void requireUnchanged(
-            RequestFields fields, String name, Object has, Object asked) {
-        if (fields.has(name) && !has.equals(asked)) {
-            throw MpregException.of(
-                    ErrorCode.CONFLICT,
-                    "queue '"
-                            + queue(fields)
-                            + "' has "
-                            + name
-                            + " "
-                            + has
-                            + ", which cannot change; leave it out, or delete the queue and create it again",
-                    Map.of("queue", queue(fields), "field", name));
-        }
-    }
-
-    private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
+private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
         QueueSpec spec = spec(fields);
         if (of(session).create(spec)) {
             answer.ok("created", true);
@@ -160,7 +126,11 @@ public final class QueueOperations {
         return setting instanceof Duration time ? (Object) WireValues.millis(time) : setting;
     }
 
-    private static OptionalInt whole(RequestFields fields, String name, int least) {
+    private static Optional<Boolean> flag(RequestFields fields, String name) {
+return fields.has(name) ? Optional.of(fields.flag(name, false)) : Optional.empty();
+}
+
+private static OptionalInt whole(RequestFields fields, String name, int least) {
         return fields.has(name) ? OptionalInt.of(fields.integer(name, least)) : OptionalInt.empty();
     }
 
