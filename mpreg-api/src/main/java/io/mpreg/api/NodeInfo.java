@@ -8,7 +8,7 @@ import java.util.Objects;
  * <p><b>Threads.</b> Immutable.
  *
  * @param node the node's stable id
- * @param cluster its configured cluster id; nodes with the same id do not connect to each other
+ * @param cluster its configured cluster id
  * @param version the version of MPREG that it runs
  * @since 0.1
  */

@@ -48,8 +48,9 @@ public interface QueueClient {
 
     /**
      * Changes the settings of an existing queue, and returns when the change is on stable storage.
-     * Settings that {@code spec} leaves empty stay as they are. No message is lost: a queue above
-     * its new depth refuses sends until it has drained.
+     * On a full disk it applies at once, and is stored when there is space. Settings that {@code
+     * spec} leaves empty stay as they are. No message is lost: a queue above its new depth refuses
+     * sends until it has drained.
      *
      * @return the new settings
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} for another {@code

@@ -48,7 +48,8 @@ public record QueueSpec(
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
-        Objects.requireNonNull(order, "order");Objects.requireNonNull(oneActive, "oneActive");
+        Objects.requireNonNull(order, "order");
+        Objects.requireNonNull(oneActive, "oneActive");
         Objects.requireNonNull(maxDepth, "maxDepth");
         Objects.requireNonNull(maxRetries, "maxRetries");
         Objects.requireNonNull(ackTimeout, "ackTimeout");
@@ -91,17 +92,49 @@ public record QueueSpec(
                 Optional.empty());
     }
 
-/** Creates settings in which {@link QueueType#FIFO} and a false {@code singleActive} count as not set. */
-public QueueSpec(String name, QueueType type, OptionalInt maxDepth, OptionalInt maxRetries, Optional<Duration> ackTimeout, Optional<Duration> timeToLive, Optional<Duration> backoff, Optional<Dedupe> duplicates, Optional<Duration> dedupeWindow, Optional<Boolean> keepsDead, Optional<Durability> durability, boolean singleActive, Optional<Duration> delay) {
-this(name, Optional.of(type).filter(one -> one != QueueType.FIFO), maxDepth, maxRetries, ackTimeout, timeToLive, backoff, duplicates, dedupeWindow, keepsDead, durability, singleActive ? Optional.of(true) : Optional.empty(), delay);
-}
+    /**
+     * Creates settings in which {@link QueueType#FIFO} and a false {@code singleActive} count as
+     * not set.
+     */
+    public QueueSpec(
+            String name,
+            QueueType type,
+            OptionalInt maxDepth,
+            OptionalInt maxRetries,
+            Optional<Duration> ackTimeout,
+            Optional<Duration> timeToLive,
+            Optional<Duration> backoff,
+            Optional<Dedupe> duplicates,
+            Optional<Duration> dedupeWindow,
+            Optional<Boolean> keepsDead,
+            Optional<Durability> durability,
+            boolean singleActive,
+            Optional<Duration> delay) {
+        this(
+                name,
+                Optional.of(type).filter(one -> one != QueueType.FIFO),
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                duplicates,
+                dedupeWindow,
+                keepsDead,
+                durability,
+                singleActive ? Optional.of(true) : Optional.empty(),
+                delay);
+    }
 
-/** Returns the order of delivery; {@link QueueType#FIFO} if it is not set. */
-public QueueType type() { return order.orElse(QueueType.FIFO); }
+    /** Returns the order of delivery; {@link QueueType#FIFO} if it is not set. */
+    public QueueType type() {
+        return order.orElse(QueueType.FIFO);
+    }
 
-/** Returns whether only one consumer of a group is active; false if that is not set. */
-public boolean singleActive() { return oneActive.orElse(false); }
-
+    /** Returns whether only one consumer of a group is active; false if that is not set. */
+    public boolean singleActive() {
+        return oneActive.orElse(false);
+    }
 
     /** Returns the deduplication mode; {@link Dedupe#OFF} if it is not set. */
     public Dedupe dedupe() {
@@ -137,10 +170,7 @@ public boolean singleActive() { return oneActive.orElse(false); }
         differ(all, "dedupeWindow", has.dedupeWindow(), dedupeWindow);
         differ(all, "deadLetter", has.deadLetter(), keepsDead);
         differ(all, "durability", has.durability(), durability);
-        differ(
-                all,
-                "singleActive",
-                has.singleActive(), oneActive.filter(Boolean::booleanValue));
+        differ(all, "singleActive", has.singleActive(), oneActive.filter(Boolean::booleanValue));
         differ(all, "delay", has.delay(), delay);
         return all;
     }

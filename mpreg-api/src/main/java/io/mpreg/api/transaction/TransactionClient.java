@@ -22,8 +22,9 @@ import java.util.Map;
  * }</pre>
  *
  * <p>Invalidations take effect first, then all messages for queues, then publications and calls,
- * each in the order given. A queue gets a message exactly once. A publication may be repeated, with
- * the same id, if the node crashes while it publishes or a durable name refuses it.
+ * each in the order given. A queue of this node gets a message exactly once. A publication may be
+ * repeated, with the same id, if the node crashes while it publishes, or if a durable name or
+ * another node refuses it.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks, and is safe to repeat after a failure.
  *

@@ -18,7 +18,6 @@ import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -82,10 +81,9 @@ public final class RemoteQueues implements QueueClient {
                         .with("dedupe", spec.duplicates())
                         .millis("dedupeWindowMs", spec.dedupeWindow())
                         .with("durability", spec.durability())
-                        
                         .millis("delayMs", spec.delay());
         spec.oneActive().ifPresent(single -> request.with("singleActive", single));
-spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
+        spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
         spec.maxDepth().ifPresent(depth -> request.with("maxDepth", depth));
         spec.maxRetries().ifPresent(times -> request.with("maxRetries", times));
         return request;

@@ -262,6 +262,14 @@ class CommitOnBothClientsTest {
                                 queues.configure(
                                         QueueSpec.builder("a").type(QueueType.DELAY).build()))
                 .hasMessageContaining("type");
+        assertThatThrownBy(
+                        () -> queues.configure(QueueSpec.builder("a").type(QueueType.FIFO).build()))
+                .hasFieldOrPropertyWithValue("code", ErrorCode.CONFLICT)
+                .hasMessageContaining("type PRIORITY");
+        assertThatThrownBy(
+                        () -> queues.configure(QueueSpec.builder("a").singleActive(false).build()))
+                .hasMessageContaining("singleActive true");
+        assertThat(queues.configure(made)).isEqualTo(changed);
         assertThat(queues.info("a").orElseThrow().settings()).isEqualTo(changed);
     }
 

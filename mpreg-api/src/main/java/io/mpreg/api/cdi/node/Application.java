@@ -5,6 +5,12 @@ import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.ClientThreads;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.naming.InitialContext;
@@ -66,6 +72,22 @@ public record Application(
                     context,
                     codec);
         }
+    }
+
+    /** Opens a further connection, to one of the configured URLs. The caller closes it. */
+    public RemoteMpregClient connectTo(URI url, Duration patience) {
+        RemoteOptions all = settings.remote().orElseThrow();
+        return MpregClients.connect(
+                new RemoteOptions(
+                        List.of(url),
+                        name,
+                        all.credentials(),
+                        all.tls(),
+                        all.timeout(),
+                        patience,
+                        Optional.of(codec),
+                        all.packFrom()),
+                new BorrowedThreads(threads));
     }
 
     /** Returns the class loader of the calling thread's application. */

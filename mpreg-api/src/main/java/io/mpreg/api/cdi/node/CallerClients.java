@@ -5,7 +5,6 @@ import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.spi.Identity;
-import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 
 /**
  * The clients with which an application acts as its callers, one for each user.
@@ -115,26 +113,5 @@ final class CallerClients implements AutoCloseable {
         forget();
         bridged.forEach(RemoteMpregClient::close);
         bridged.clear();
-    }
-
-    /** The application's threads, which outlive a client. */
-    private record BorrowedThreads(ClientThreads owner) implements ClientThreads {
-        @Override
-        public Executor callbacks() {
-            return owner.callbacks();
-        }
-
-        @Override
-        public Runnable after(Duration delay, Runnable action) {
-            return owner.after(delay, action);
-        }
-
-        @Override
-        public long millis() {
-            return owner.millis();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * The reporting of outcomes to the node that holds prepared transactions. A report that fails is
@@ -25,23 +26,49 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class OutcomeReports {
 
     private static final System.Logger LOG = System.getLogger(OutcomeReports.class.getName());
-    private static final int MAX_WAITING = 10_000;
+    static final int MAX_WAITING = 10_000;
     private static final Duration RETRY = Duration.ofMillis(500);
 
     private final NodeTracker node;
     private final BlockingQueue<Report> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final OutcomeSearch search;
+    private final Repetition retries = new Repetition(this::retry, waiting::isEmpty);
+    private final Repetition searches;
 
     OutcomeReports(NodeTracker node) {
         this.node = node;
+        this.search = new OutcomeSearch(node::application);
+        this.searches = new Repetition(search::round, search::isEmpty);
     }
 
-    private record Report(Ulid transaction, Identity caller, Outcome outcome) {}
+    /**
+     * The outcome of one transaction.
+     *
+     * @param split whether several nodes may hold parts of it
+     */
+    record Report(Ulid transaction, Identity caller, Outcome outcome, boolean split) {
 
-    void report(Ulid transaction, Identity caller, Outcome outcome) {
-        Report report = new Report(transaction, caller, outcome);
+        /** Returns whether the node knew the transaction. */
+        boolean sendTo(TransactionClient client) {
+            return outcome == Outcome.COMMITTED
+                    ? client.commit(transaction)
+                    : client.rollback(transaction);
+        }
+
+        void giveUp(String reason) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "transaction {0} has the outcome {1}, but {2}; if a node lists it as undecided, an operator must decide it",
+                    transaction,
+                    outcome,
+                    reason);
+        }
+    }
+
+    void report(Ulid transaction, Identity caller, Outcome outcome, boolean split) {
+        Report report = new Report(transaction, caller, outcome, split);
         if (outcome == Outcome.UNKNOWN) {
-            giveUp(report, "the server does not know whether it has committed");
+            report.giveUp("the server does not know whether it has committed");
         } else if (!send(report)) {
             if (waiting.offer(report)) {
                 LOG.log(
@@ -49,9 +76,9 @@ final class OutcomeReports {
                         "transaction {0} has the outcome {1}, which the node gets when it is back",
                         transaction,
                         outcome);
-                schedule();
+                retries.schedule();
             } else {
-                giveUp(report, MAX_WAITING + " outcomes already wait for the node");
+                report.giveUp(MAX_WAITING + " outcomes already wait for the node");
             }
         }
     }
@@ -65,62 +92,79 @@ final class OutcomeReports {
             if (client.isEmpty()) {
                 return false;
             }
-            if (report.outcome() == Outcome.ROLLED_BACK) {
-                client.get().rollback(report.transaction());
-            } else if (!client.get().commit(report.transaction())) {
-                giveUp(
-                        report,
+            if (report.sendTo(client.get()) && !report.split()) {
+                return true;
+            }
+            if (search.add(report)) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "transaction {0} has the outcome {1}, which now goes to the other nodes too",
+                        report.transaction(),
+                        report.outcome());
+                searches.schedule();
+            } else if (report.outcome() == Outcome.COMMITTED) {
+                report.giveUp(
                         "the node does not hold it: it was delivered before a restart, or prepared at another node");
             }
             return true;
         } catch (MpregException e) {
-            boolean refused = e instanceof MpregRequestException || e.code() == ErrorCode.FORBIDDEN;
+            boolean refused = isRefusal(e);
             if (refused) {
-                giveUp(report, e.toString());
+                report.giveUp(e.toString());
             }
             return refused;
         }
     }
 
-    private void schedule() {
-        if (!waiting.isEmpty() && scheduled.compareAndSet(false, true)) {
-            later();
-        }
-    }
-
-    private void later() {
-        try {
-            node.application()
-                    .threads()
-                    .after(
-                            RETRY,
-                            () -> {
-                                if (!node.execute(this::retry)) {
-                                    later();
-                                }
-                            });
-        } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the application is stopping", e);
-        }
+    /** Returns whether a node would refuse the report again. */
+    static boolean isRefusal(MpregException failure) {
+        return failure instanceof MpregRequestException || failure.code() == ErrorCode.FORBIDDEN;
     }
 
     private void retry() {
-        try {
-            for (Report next = waiting.peek(); next != null && send(next); next = waiting.peek()) {
-                waiting.remove();
-            }
-        } finally {
-            scheduled.set(false);
-            schedule();
+        for (Report next = waiting.peek(); next != null && send(next); next = waiting.peek()) {
+            waiting.remove();
         }
     }
 
-    private static void giveUp(Report report, String reason) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "transaction {0} has the outcome {1}, but {2}; if a node lists it as undecided, an operator must decide it",
-                report.transaction(),
-                report.outcome(),
-                reason);
+    /** A background task that runs, after a pause each time, until its work is done. */
+    private final class Repetition {
+        private final Runnable task;
+        private final BooleanSupplier done;
+        private final AtomicBoolean scheduled = new AtomicBoolean();
+
+        Repetition(Runnable task, BooleanSupplier done) {
+            this.task = task;
+            this.done = done;
+        }
+
+        void schedule() {
+            if (!done.getAsBoolean() && scheduled.compareAndSet(false, true)) {
+                later();
+            }
+        }
+
+        private void later() {
+            try {
+                node.application().threads().after(RETRY, this::start);
+            } catch (RejectedExecutionException e) {
+                LOG.log(System.Logger.Level.DEBUG, "the application is stopping", e);
+            }
+        }
+
+        private void start() {
+            if (!node.execute(this::run)) {
+                later();
+            }
+        }
+
+        private void run() {
+            try {
+                task.run();
+            } finally {
+                scheduled.set(false);
+                schedule();
+            }
+        }
     }
 }

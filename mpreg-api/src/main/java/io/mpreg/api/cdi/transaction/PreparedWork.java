@@ -1,19 +1,22 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.api.transaction.TransactionClient;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of a transaction without an outbox. The node checks each at once, and stores them
  * together just before the commit, so most rollbacks cost it nothing.
  */
 final class PreparedWork implements JoinedWork {
+    private static final System.Logger LOG = System.getLogger(PreparedWork.class.getName());
 
     // Beyond these bounds, the collected operations are prepared early.
     private static final int MAX_OPERATIONS = 200;
@@ -27,7 +30,11 @@ final class PreparedWork implements JoinedWork {
     private final List<DeferredOperation> collected = new ArrayList<>();
     private long bytes;
     private boolean committing;
-    private volatile boolean atNode;
+
+    /** The node that got the first operations; null before that. */
+    private volatile @Nullable String holder;
+
+    private volatile boolean split;
     private volatile boolean rolledBack;
 
     PreparedWork(
@@ -73,29 +80,65 @@ final class PreparedWork implements JoinedWork {
         if (collected.isEmpty()) {
             return;
         }
-        TransactionClient client = node.clientOf(caller).transactions();
-        atNode = true;
+        MpregClient client = node.clientOf(caller);
+        if (holder == null) {
+            holder = client.node().node();
+        }
         try {
-            client.prepare(id, List.copyOf(collected));
+            client.transactions().prepare(id, List.copyOf(collected));
+            requireHolder(client.node().node());
         } finally {
             // A time-out's rollback may have overtaken the request.
             if (rolledBack) {
-                reports.report(id, caller, Outcome.ROLLED_BACK);
+                reports.report(id, caller, Outcome.ROLLED_BACK, split);
             }
         }
         collected.clear();
         bytes = 0;
     }
 
+    /** Fails after a failover, because one commit cannot cover parts on two nodes. */
+    private void requireHolder(String current) {
+        if (!current.equals(holder)) {
+            split = true;
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "the client moved from node '"
+                            + holder
+                            + "' to node '"
+                            + current
+                            + "' while it prepared transaction "
+                            + id
+                            + "; repeat the transaction");
+        }
+    }
+
     @Override
     public void ended(Outcome outcome) {
         rolledBack = outcome == Outcome.ROLLED_BACK;
         if (!rolledBack) {
-            // A server need not call beforeCommit for work that joins during the commit.
-            prepare();
+            prepareRest();
         }
-        if (atNode) {
-            reports.report(id, caller, outcome);
+        if (holder != null) {
+            reports.report(id, caller, outcome, split);
+        }
+    }
+
+    /**
+     * Prepares work that joined during the commit, for which a server need not call {@link
+     * #beforeCommit}.
+     */
+    private void prepareRest() {
+        try {
+            prepare();
+        } catch (MpregException e) {
+            // The server would swallow the exception.
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "transaction {0} has ended, but its {1} operations that joined during the commit may be lost; an outbox prevents that: {2}",
+                    id,
+                    collected.size(),
+                    e.toString());
         }
     }
 }

@@ -162,6 +162,16 @@ class JoiningTest extends TransactionFixture {
     }
 
     @Test
+    void aFailedPreparationAfterTheCommitIsLogged() throws Exception {
+        start(JOIN);
+        server.transaction.begin();
+        mpreg.queues().send("q", 1);
+        node.close();
+        server.end(Status.STATUS_COMMITTED);
+        assertThat(log).anyMatch(line -> line.contains("may be lost"));
+    }
+
+    @Test
     void anUnknownOutcomeIsLeftToAnOperator() throws Exception {
         start(JOIN);
         server.transaction.begin();

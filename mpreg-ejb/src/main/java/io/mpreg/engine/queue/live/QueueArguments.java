@@ -11,7 +11,6 @@ import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Validates the names, settings and durations that clients pass. */
 public final class QueueArguments {
@@ -33,16 +32,26 @@ public final class QueueArguments {
     /** Validates a change of a queue's settings and returns the result. */
     static QueueSettings changed(QueueSpec spec, QueueSettings current) {
         requireUnchanged(spec, "type", current.type(), spec.order());
-requireUnchanged(spec, "durability", current.durability(), spec.durability());
-requireUnchanged(spec, "singleActive", current.singleActive(), spec.oneActive());
-return settings(spec, current, current.type(), current.singleActive());
-}
+        requireUnchanged(spec, "durability", current.durability(), spec.durability());
+        requireUnchanged(spec, "singleActive", current.singleActive(), spec.oneActive());
+        return settings(spec, current, current.type(), current.singleActive());
+    }
 
-private static void requireUnchanged(QueueSpec spec, String field, Object has, Optional<?> asked) {
-if (asked.isPresent() && !asked.get().equals(has)) {
-throw MpregException.of(ErrorCode.CONFLICT, "queue '" + spec.name() + "' has " + field + " " + has + ", which cannot change; leave it out, or delete the queue and create it again", Map.of("queue", spec.name(), "field", field));
-}
-}
+    private static void requireUnchanged(
+            QueueSpec spec, String field, Object has, Optional<?> asked) {
+        if (asked.isPresent() && !asked.get().equals(has)) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + spec.name()
+                            + "' has "
+                            + field
+                            + " "
+                            + has
+                            + ", which cannot change; leave it out, or delete the queue and create it again",
+                    Map.of("queue", spec.name(), "field", field));
+        }
+    }
 
     private static QueueSettings settings(
             QueueSpec spec, QueueSettings defaults, QueueType type, boolean singleActive) {

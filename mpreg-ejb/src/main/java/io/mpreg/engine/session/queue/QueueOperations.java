@@ -1,8 +1,6 @@
 package io.mpreg.engine.session.queue;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
@@ -92,9 +90,9 @@ public final class QueueOperations {
 
     private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
         answer.ok("config", settings(of(session).configure(spec(fields))));
-}
+    }
 
-private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
         QueueSpec spec = spec(fields);
         if (of(session).create(spec)) {
             answer.ok("created", true);
@@ -127,10 +125,10 @@ private static void create(SessionCore session, RequestFields fields, PendingRep
     }
 
     private static Optional<Boolean> flag(RequestFields fields, String name) {
-return fields.has(name) ? Optional.of(fields.flag(name, false)) : Optional.empty();
-}
+        return fields.has(name) ? Optional.of(fields.flag(name, false)) : Optional.empty();
+    }
 
-private static OptionalInt whole(RequestFields fields, String name, int least) {
+    private static OptionalInt whole(RequestFields fields, String name, int least) {
         return fields.has(name) ? OptionalInt.of(fields.integer(name, least)) : OptionalInt.empty();
     }
 
