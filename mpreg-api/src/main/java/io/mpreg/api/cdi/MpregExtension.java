@@ -138,7 +138,10 @@ public class MpregExtension implements Extension {
                     .types(MpregClient.class, Object.class)
                     .qualifiers(Literals.transactions(TransactionMode.JOIN))
                     .scope(Dependent.class)
-                    .produceWith(beans -> client.at(beans.select(InjectionPoint.class).get()));
+                    .produceWith(
+                            beans ->
+                                    client.at(beans.select(InjectionPoint.class).get())
+                                            .passivatedWith(manager));
         }
         discovery
                 .<InjectedClient>addBean()

@@ -8,6 +8,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
@@ -16,25 +17,32 @@ import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
+import java.io.NotSerializableException;
+import java.io.Serializable;
 import java.lang.annotation.Annotation;
+import org.jspecify.annotations.Nullable;
 
 /** The injected client. Every operation goes to the current node. */
-public final class InjectedClient implements MpregClient {
+public final class InjectedClient implements MpregClient, Serializable {
+    private static final long serialVersionUID = 1L;
 
-    private final NodeTracker node;
-    private final Joining joining;
-    private final InjectedRpc rpc;
-    private final InjectedTopics topics;
-    private final InjectedQueues queues;
-    private final InjectedMonitor monitor;
-    private final InjectedRouting routing;
+    private final transient NodeTracker node;
+    private final transient Joining joining;
+    private final transient InjectedRpc rpc;
+    private final transient InjectedTopics topics;
+    private final transient InjectedQueues queues;
+    private final transient InjectedMonitor monitor;
+    private final transient InjectedRouting routing;
+    private final transient @Nullable BeanManager beans;
 
     public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
-        this(node, new Joining(transactions, null));
+        this(node, new Joining(transactions, null), null);
     }
 
-    private InjectedClient(NodeTracker node, Joining joining) {
+    private InjectedClient(NodeTracker node, Joining joining, @Nullable BeanManager beans) {
+        this.beans = beans;
         this.joining = joining;
         this.node = node;
         this.rpc = new InjectedRpc(node, joining);
@@ -100,11 +108,10 @@ public final class InjectedClient implements MpregClient {
     }
 
     /** Returns the client for an injection point, which may have its own transaction mode. */
-    public MpregClient at(InjectionPoint point) {
+    public InjectedClient at(InjectionPoint point) {
         for (Annotation qualifier : point.getQualifiers()) {
             if (qualifier instanceof MpregTransactions chosen) {
-                return new InjectedClient(
-                        node, new Joining(joining.transactions(), chosen.value()));
+                return with(chosen.value(), beans);
             }
         }
         return this;
@@ -113,5 +120,29 @@ public final class InjectedClient implements MpregClient {
     @Override
     public TransactionClient transactions() {
         return node.client().transactions();
+    }
+
+    /** Returns a client that finds its application again after passivation. */
+    public MpregClient passivatedWith(BeanManager manager) {
+        return with(joining.mode(), manager);
+    }
+
+    private InjectedClient with(@Nullable TransactionMode mode, @Nullable BeanManager manager) {
+        return new InjectedClient(node, new Joining(joining.transactions(), mode), manager);
+    }
+
+    private Object writeReplace() throws NotSerializableException {
+        if (beans == null) {
+            throw new NotSerializableException(getClass().getName());
+        }
+        return new Passivated(beans, joining.mode());
+    }
+
+    /** The serialized form. CDI requires bean managers to be serializable. */
+    private record Passivated(BeanManager beans, @Nullable TransactionMode mode)
+            implements Serializable {
+        private Object readResolve() {
+            return beans.createInstance().select(InjectedClient.class).get().with(mode, beans);
+        }
     }
 }
