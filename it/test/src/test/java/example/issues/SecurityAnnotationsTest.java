@@ -8,6 +8,7 @@ import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.MpregFunction;
@@ -62,6 +63,9 @@ class SecurityAnnotationsTest {
             mpreg.queues().purge("work");
         }
 
+        @MpregConsumer(queue = "files")
+        public void file(Integer value) {}
+
         void observe(@Observes @OnTopic("tell") Integer value) {
             mpreg.topics().publish("seen", value);
         }
@@ -112,6 +116,18 @@ class SecurityAnnotationsTest {
             }
             node.settle();
             assertThat(seen).containsExactly(2, 2, 2, 2);
+        }
+    }
+
+    @Test
+    void deniedPublicationsAndQueueMessagesAreCounted() {
+        try (TestNode node = TestNode.start(Office.class)) {
+            as("bob").topics().publish("tell", 1);
+            as("bob").queues().send("files", 1);
+            node.settle();
+            assertThat(node.client().monitor().metrics())
+                    .containsEntry("security.denied.publish", 1L)
+                    .containsEntry("security.denied.send", 1L);
         }
     }
 

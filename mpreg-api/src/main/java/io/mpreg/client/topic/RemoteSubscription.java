@@ -19,6 +19,7 @@ import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
+import io.mpreg.wire.rpc.CallDenial;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -246,6 +247,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             Correlation.enter(given != null ? given : message.id());
             listener.accept(message);
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
+            if (CallDenial.is(e)) {
+                topics.denials().report(id, message, String.valueOf(e.getMessage()));
+                return;
+            }
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the listener of subscription '" + id + "' failed on " + message.topic(),

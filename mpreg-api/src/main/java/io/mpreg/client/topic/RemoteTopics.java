@@ -32,6 +32,7 @@ public final class RemoteTopics implements TopicClient {
     private final ValueCodec codec;
     private final RegistrationIds ids;
     private final int window;
+    private final DenialReports denials;
     private final AtomicLong tags = new AtomicLong();
     private final Map<String, RemoteSubscription<?>> live = new ConcurrentHashMap<>();
 
@@ -40,6 +41,7 @@ public final class RemoteTopics implements TopicClient {
         this.codec = codec;
         this.ids = ids;
         this.window = window;
+        this.denials = new DenialReports(connection);
     }
 
     @Override
@@ -110,6 +112,10 @@ public final class RemoteTopics implements TopicClient {
      */
     String nextTag() {
         return Long.toString(tags.incrementAndGet(), Character.MAX_RADIX);
+    }
+
+    DenialReports denials() {
+        return denials;
     }
 
     void forget(RemoteSubscription<?> subscription) {

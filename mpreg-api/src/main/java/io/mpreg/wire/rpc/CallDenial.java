@@ -12,6 +12,9 @@ public final class CallDenial {
     /** The {@code type} of the error in {@code rpc.return}. */
     public static final String TYPE = ErrorCode.FORBIDDEN.id();
 
+    /** The start of the {@code reason} with which a consumer refuses a message's sender. */
+    public static final String REASON = "sender denied: ";
+
     private CallDenial() {}
 
     /** Creates the failure for a function to throw. */

@@ -198,6 +198,11 @@ public final class CacheEngine implements AutoCloseable {
         return names;
     }
 
+    /** Returns the owner of a region; empty if it has none. */
+    public String owner(String region) {
+        return core.regions().owner(region);
+    }
+
     /**
      * Reports the name of each present and new region with true, and of each removed one with
      * false.

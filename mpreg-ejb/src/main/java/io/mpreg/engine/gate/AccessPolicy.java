@@ -6,6 +6,7 @@ import io.mpreg.engine.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Compiles the settings into the permissions of callers.
@@ -26,6 +27,7 @@ final class AccessPolicy {
     private final Cache<Grant.Terms, Grant> grants = weak();
     private final Cache<Identity, Grant[]> compiled = weak();
     private final Cache<String, UserAccount> accounts = weak();
+    private volatile UnaryOperator<String> regionOwners = region -> "";
 
     AccessPolicy(AccessSettings settings, Clock clock) {
         this.settings = settings;
@@ -39,6 +41,14 @@ final class AccessPolicy {
 
     AccessSettings settings() {
         return settings;
+    }
+
+    void findRegionOwnersBy(UnaryOperator<String> lookup) {
+        regionOwners = lookup;
+    }
+
+    String regionOwner(String region) {
+        return regionOwners.apply(region);
     }
 
     Denials denials() {

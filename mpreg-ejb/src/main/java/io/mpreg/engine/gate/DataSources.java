@@ -24,6 +24,16 @@ public final class DataSources {
 
     private DataSources() {}
 
+    /**
+     * Returns whether an event must not reach a caller at all, because its topic and headers show a
+     * key of a forbidden region.
+     */
+    public static boolean hidesEvent(Permissions reader, TopicName topic, Headers headers) {
+        String region =
+                topic.value().startsWith("mpreg.cache.") ? headers.values().get("region") : null;
+        return region != null && !reader.allows(Action.CACHE_READ, region);
+    }
+
     /** Returns whether a caller may read the payload of an event below {@code mpreg.}. */
     public static boolean readsEvent(
             Permissions reader, TopicName topic, Headers headers, Payload payload) {
@@ -37,7 +47,10 @@ public final class DataSources {
             return own || readsSource(reader, Action.BROWSE, payload, "queue");
         }
         if (name.startsWith("mpreg.cache.")) {
-            return readsSource(reader, Action.CACHE_READ, payload, "region");
+            String region = headers.get("region").orElse("");
+            return reader.madeRegion(region)
+                    ? reader.reads(Action.CACHE_READ, region)
+                    : readsSource(reader, Action.CACHE_READ, payload, "region");
         }
         if (name.startsWith("mpreg.rpc.")) {
             if (reader.overseesAllCalls() || (own && reader.grant(Action.CALL).isTotal())) {

@@ -10,6 +10,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
 import io.mpreg.wire.name.NameGrammar;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The admission checks that every request passes before it reaches a system.
@@ -47,6 +48,11 @@ public final class Gate {
     /** Compiles the permissions of a caller. A client keeps them for its lifetime. */
     public Permissions permissions(Caller caller) {
         return policy.permissions(caller);
+    }
+
+    /** Sets the lookup of a region's owner, which must not block. */
+    public void findRegionOwnersBy(UnaryOperator<String> lookup) {
+        policy.findRegionOwnersBy(lookup);
     }
 
     public Denials denials() {

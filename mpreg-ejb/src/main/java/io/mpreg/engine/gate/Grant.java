@@ -109,6 +109,10 @@ final class Grant {
         return allows;
     }
 
+    boolean hasDenials() {
+        return !terms.denying.isEmpty();
+    }
+
     boolean denies(String name) {
         return denied.matches(name);
     }

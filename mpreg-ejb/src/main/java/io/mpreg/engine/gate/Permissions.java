@@ -2,6 +2,7 @@ package io.mpreg.engine.gate;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
 import java.util.Map;
@@ -67,6 +68,16 @@ public final class Permissions {
     /** Returns whether an action is allowed on a topic or name. */
     public boolean allows(Action action, String name) {
         return unrestricted || grant(action).allows(name);
+    }
+
+    /** Returns whether a rule denies an action on any name. */
+    public boolean hasDenials(Action action) {
+        return grant(action).hasDenials();
+    }
+
+    /** Returns whether a rule denies an action on this name. */
+    public boolean isDenied(Action action, String name) {
+        return !unrestricted && grant(action).denies(name);
     }
 
     /** Returns whether the caller may know of a queue. */
@@ -169,7 +180,7 @@ public final class Permissions {
 
     /** Checks only that no rule denies an action. */
     public void authorizeUnlessDenied(Action action, String name) {
-        if (!unrestricted && grant(action).denies(name)) {
+        if (isDenied(action, name)) {
             authorize(action, name);
         }
     }
@@ -213,6 +224,35 @@ public final class Permissions {
                 || (allows(action, name) && DataSources.readsContents(this, action, name));
     }
 
+    /** Returns whether the caller has made a region of this node. */
+    boolean madeRegion(String region) {
+        String owner = policy.regionOwner(region);
+        return !owner.isEmpty() && owns(owner);
+    }
+
+    /**
+     * Records a denial that fails no request: a message was kept from one of its receivers.
+     *
+     * @param sender the user who has sent the message; empty if there is none
+     */
+    public void recordWithheld(String sender, Action action, String name, String reason) {
+        // The denial of an event would cause the next event.
+        if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
+            policy.denials()
+                    .record(
+                            new Denials.Denial(
+                                    shown(sender),
+                                    caller.application(),
+                                    action.word(),
+                                    shown(name),
+                                    shown(reason)));
+        }
+    }
+
+    private static String shown(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_SHOWN_LENGTH));
+    }
+
     /** Records a denial and returns its error. */
     public MpregException deny(Action action, String name, String reason) {
         return deny(action, name, reason, Map.of());
@@ -220,7 +260,7 @@ public final class Permissions {
 
     private MpregException deny(
             Action action, String name, String reason, Map<String, String> more) {
-        String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN_LENGTH));
+        String shown = shown(name);
         String message =
                 caller.label() + " is denied " + action.word() + " on '" + shown + "': " + reason;
         policy.denials()

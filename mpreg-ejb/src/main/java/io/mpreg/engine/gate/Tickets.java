@@ -125,11 +125,11 @@ public final class Tickets<T> {
         }
     }
 
-    /** Invalidates the unused tickets of a user. */
+    /** Invalidates the unused tickets of a user, in any case of the name. */
     public void revoke(String user) {
         synchronized (unused) {
-            unused.values().removeIf(ticket -> ticket.user().equals(user));
-            unusedByUser.remove(user);
+            unused.values().removeIf(ticket -> ticket.user().equalsIgnoreCase(user));
+            unusedByUser.keySet().removeIf(user::equalsIgnoreCase);
         }
     }
 

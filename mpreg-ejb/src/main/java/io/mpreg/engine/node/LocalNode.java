@@ -63,6 +63,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.monitor(),
                         systems.memory(),
                         this::sessionClient);
+        systems.cluster().ifPresent(sessions::join);
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
         systems.cluster()
                 .ifPresent(

@@ -173,6 +173,7 @@ final class Systems implements AutoCloseable {
             transactions.gauges(monitor::gauge);
             PubSubGauges.register(monitor, exchange);
             MemoryGauges.register(monitor, memory);
+            gate.findRegionOwnersBy(cache::owner);
             DenialEvents.register(this);
             cluster.ifPresent(this::join);
         } catch (RuntimeException | Error e) {

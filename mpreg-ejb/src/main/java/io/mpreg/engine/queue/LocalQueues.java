@@ -431,6 +431,8 @@ final class LocalQueues implements QueueClient {
     private MessageContent content(Optional<String> topic, QueueMessage message) {
         if (topic.isPresent()) {
             context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
+            // Consumers take the topic for the message's origin, also after a direct send.
+            permissions.authorizeUnlessDenied(Action.SEND, topic.get());
         }
         Headers headers =
                 PrincipalHeader.ofLocal(context.caller(), Correlation.onto(message.headers()));

@@ -18,6 +18,12 @@ public final class ControlView {
 
     private ControlView() {}
 
+    /** Returns whether a reader must not get a message, even without its payload. */
+    public static boolean hides(UnifiedMessage message, Permissions reader) {
+        return !reader.isUnrestricted()
+                && DataSources.hidesEvent(reader, message.topic(), message.headers());
+    }
+
     /** Returns a message as a reader sees it. */
     public static UnifiedMessage of(UnifiedMessage message, Permissions reader) {
         if (reader.isUnrestricted() || !message.topic().isControl()) {

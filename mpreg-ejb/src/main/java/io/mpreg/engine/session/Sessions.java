@@ -3,9 +3,11 @@ package io.mpreg.engine.session;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.session.admin.SessionDirectory;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.spi.Dialect;
@@ -134,6 +136,11 @@ public final class Sessions implements AutoCloseable {
         }
         session.core().start();
         return session;
+    }
+
+    /** Lets operators on other nodes list and end these sessions. */
+    public void join(Cluster cluster) {
+        SessionDirectory.serve(host, cluster);
     }
 
     /** Sets the action that runs when an operator ends all sessions of a user. */

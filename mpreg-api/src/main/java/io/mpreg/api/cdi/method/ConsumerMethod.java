@@ -184,7 +184,7 @@ record ConsumerMethod(
     private void reject(Delivery<Object> delivery, Throwable failure) {
         if (CallDenial.is(failure)) {
             // The roles of a message never change, so another attempt would be denied too.
-            logFailure(delivery.nack(Refusal.deadLetter(String.valueOf(failure.getMessage()))));
+            logFailure(delivery.nack(Refusal.deadLetter(CallDenial.REASON + failure.getMessage())));
             return;
         }
         LOG.log(

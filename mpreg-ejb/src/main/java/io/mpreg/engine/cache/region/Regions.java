@@ -34,7 +34,7 @@ public final class Regions {
     private final ConcurrentHashMap<String, Region> regions = new ConcurrentHashMap<>();
     private final Map<String, Long> removed = new HashMap<>();
 
-    private final Map<String, String> owners = new HashMap<>();
+    private final Map<String, String> owners = new ConcurrentHashMap<>();
     private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
     private long formerUses;
     private boolean closed;
@@ -89,7 +89,7 @@ public final class Regions {
     }
 
     /** Returns the user or application that made a region; empty for none. */
-    public synchronized String owner(String name) {
+    public String owner(String name) {
         return owners.getOrDefault(name, "");
     }
 

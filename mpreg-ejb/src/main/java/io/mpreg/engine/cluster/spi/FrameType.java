@@ -4,7 +4,8 @@ package io.mpreg.engine.cluster.spi;
  * A type of frame between members. A member skips types that it does not know, and ignores bytes
  * after the last field that it knows.
  *
- * @param code its number in the protocol: 1-15 cluster, 16-31 pub/sub, 32-47 RPC, up to 255
+ * @param code its number in the protocol: 1-15 cluster, 16-31 pub/sub, 32-47 RPC, 48-55 sessions,
+ *     up to 255
  * @param name its name in log lines
  */
 public record FrameType(int code, String name) {

@@ -320,6 +320,18 @@ public final class PendingMessages {
         return report[0];
     }
 
+    /** Removes messages from a batch and from the store, without counting them as drops. */
+    public void remove(DeliveryBatch batch, Predicate<UnifiedMessage> unwanted) {
+        batch.replaceAll(
+                message -> {
+                    if (!unwanted.test(message)) {
+                        return message;
+                    }
+                    release(message);
+                    return null;
+                });
+    }
+
     /** Releases the delivered messages of a batch from the store. */
     public void delivered(DeliveryBatch batch) {
         for (int i = 0; persistence != null && i < batch.delivered(); i++) {

@@ -261,7 +261,8 @@ final class Fanout implements Forwarder {
                 queues(bound)
                         .forEach(
                                 (queue, node) -> {
-                                    if (!node.equals(peers.self)) {
+                                    if (!node.equals(peers.self)
+                                            && (outcomes == null || !outcomes.excludes(queue))) {
                                         Stop stop = stop(node);
                                         stop.queues = with(stop.queues, queue);
                                         stop.stores = true;

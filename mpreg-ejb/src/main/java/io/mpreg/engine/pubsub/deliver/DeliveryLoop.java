@@ -438,9 +438,12 @@ final class DeliveryLoop implements CooperativeTask {
         if (batch.hasSpilled()) {
             fetch(to, batch);
         }
+        boolean restricted = subscriber.terms().patterns().seesControl() && to.isRestricted();
+        if (restricted) {
+            subscriber.withhold(batch, to);
+        }
         measure(batch);
         deliveries.begin(batch.count());
-        boolean restricted = subscriber.terms().patterns().seesControl() && to.isRestricted();
         if (restricted) {
             batch.redact(to::view);
         }

@@ -5,6 +5,7 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.topic.MessageListener;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
@@ -14,6 +15,7 @@ import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.rpc.CallDenial;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -85,6 +87,11 @@ public final class ListenerAdapter {
     /** Returns a message as the listener's user may see it. */
     UnifiedMessage view(UnifiedMessage message) {
         return ControlView.of(message, context.permissions());
+    }
+
+    /** Returns whether the listener's user must not get a message. */
+    boolean hides(UnifiedMessage message) {
+        return ControlView.hides(message, context.permissions());
     }
 
     SubscriptionOwner owner() {
@@ -266,6 +273,15 @@ public final class ListenerAdapter {
     }
 
     private void failed(UnifiedMessage message, Throwable e) {
+        if (CallDenial.is(e) && !message.topic().isControl()) {
+            context.permissions()
+                    .recordWithheld(
+                            message.headers().principal().orElse(""),
+                            Action.PUBLISH,
+                            message.topic().value(),
+                            String.valueOf(e.getMessage()));
+            return;
+        }
         shared.events.failed.increment();
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();

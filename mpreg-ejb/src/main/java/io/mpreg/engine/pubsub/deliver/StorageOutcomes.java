@@ -18,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,18 @@ public final class StorageOutcomes {
     private final Map<Subscriber, PersistentMessages.Write> writes = new HashMap<>(2);
     private final List<Subscriber> storedEarlier = new ArrayList<>(0);
     private List<CompletableFuture<StorageReport>> reports = List.of();
+    private Predicate<String> excluded = queue -> false;
     private boolean duplicate;
+
+    /** Sets the queues that get no copy, on any node. */
+    public void exclude(Predicate<String> queues) {
+        excluded = queues;
+    }
+
+    /** Returns whether a bound queue gets no copy. */
+    public boolean excludes(String queue) {
+        return excluded.test(queue);
+    }
 
     /** Records a write in flight for a durable name. */
     void writing(Subscriber by, PersistentMessages.Write write) {

@@ -325,6 +325,15 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         request(to, before - batch.count());
     }
 
+    /** Removes the events that a listener must not get from a batch, and refunds their credit. */
+    void withhold(DeliveryBatch batch, ListenerAdapter to) {
+        int before = batch.count();
+        synchronized (lock) {
+            pending.remove(batch, to::hides);
+        }
+        request(to, before - batch.count());
+    }
+
     /** Grants credit, if the listener is still the current one. */
     void request(ListenerAdapter by, int messages) {
         boolean start;

@@ -9,7 +9,9 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +59,11 @@ public final class GuaranteedPublisher {
         UnifiedMessage message = publisher.message(context, given);
         Publication publication = given.payload(message.payload()).headers(message.headers());
         StorageOutcomes outcomes = new StorageOutcomes();
+        Permissions permissions = context.permissions();
+        if (permissions.hasDenials(Action.SEND)) {
+            outcomes.exclude(queue -> permissions.isDenied(Action.SEND, queue));
+            recordDenials(message, permissions);
+        }
         int matched;
         try {
             // Write outside the sequencer lock, because the store may wait for room.
@@ -125,7 +133,7 @@ public final class GuaranteedPublisher {
             UnifiedMessage message,
             boolean waits,
             StorageOutcomes outcomes) {
-        List<String> names = List.copyOf(bound(message));
+        List<String> names = List.copyOf(bound(message, outcomes::excludes));
         if (names.isEmpty()) {
             return;
         }
@@ -150,12 +158,33 @@ public final class GuaranteedPublisher {
         }
     }
 
+    /* A denied queue does not fail the publication: whoever binds one could then stop a topic. */
+    private void recordDenials(UnifiedMessage message, Permissions sender) {
+        String reason =
+                "a rule forbids send, so the publication on '"
+                        + message.topic()
+                        + "' was kept from the bound queue '";
+        shared.router.route(message.withKind(MessageKind.QUEUE)).targets().stream()
+                .map(target -> target.interest().id())
+                .distinct()
+                .filter(queue -> sender.isDenied(Action.SEND, queue))
+                .forEach(
+                        queue ->
+                                sender.recordWithheld(
+                                        sender.caller().principal(),
+                                        Action.SEND,
+                                        queue,
+                                        reason + queue + "'"));
+    }
+
     /** Returns the names of the queues whose bindings match. */
-    private Set<String> bound(UnifiedMessage message) {
+    private Set<String> bound(UnifiedMessage message, Predicate<String> denied) {
         Set<String> names = new LinkedHashSet<>();
         for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
-            if (interest.kind() == InterestKind.QUEUE_BINDING && interest.reach().isLocal()) {
+            if (interest.kind() == InterestKind.QUEUE_BINDING
+                    && interest.reach().isLocal()
+                    && !denied.test(interest.id())) {
                 names.add(interest.id());
             }
         }
@@ -168,7 +197,9 @@ public final class GuaranteedPublisher {
      */
     public Set<String> check(ClientContext context, Publication publication) {
         UnifiedMessage message = publisher.message(context, publication);
-        return publication.guarantee() == Guarantee.FIRE_AND_FORGET ? Set.of() : bound(message);
+        return publication.guarantee() == Guarantee.FIRE_AND_FORGET
+                ? Set.of()
+                : bound(message, queue -> context.permissions().isDenied(Action.SEND, queue));
     }
 
     /** Returns the message that a bound queue gets. */

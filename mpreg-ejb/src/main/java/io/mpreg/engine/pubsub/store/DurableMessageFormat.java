@@ -27,6 +27,12 @@ final class DurableMessageFormat {
     private static final byte VERSION = 1;
     private static final int FIXED = 128;
 
+    /**
+     * A flag after the headers: the node has set the roles. Earlier versions stored whatever the
+     * client sent under that name.
+     */
+    private static final long ROLES_VERIFIED = 1;
+
     private DurableMessageFormat() {}
 
     /** Encodes the record header of a pending message. */
@@ -54,6 +60,9 @@ final class DurableMessageFormat {
                             headers.add(value);
                         });
         out.texts(headers);
+        if (message.headers().values().containsKey(Headers.ROLES)) {
+            out.number(ROLES_VERIFIED);
+        }
         return out.bytes();
     }
 
@@ -80,6 +89,9 @@ final class DurableMessageFormat {
             Map<String, String> headers = new HashMap<>();
             for (int i = 0; i + 1 < pairs.size(); i += 2) {
                 headers.put(pairs.get(i), pairs.get(i + 1));
+            }
+            if (!header.hasRemaining() || (in.number() & ROLES_VERIFIED) == 0) {
+                headers.remove(Headers.ROLES);
             }
             byte[] bytes = new byte[body.remaining()];
             body.get(bytes);

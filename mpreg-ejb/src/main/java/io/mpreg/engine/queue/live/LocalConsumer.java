@@ -10,6 +10,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.CooperativeTask;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
@@ -171,6 +172,12 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private static int prefetch(ConsumerSpec spec, QueueEngineSettings defaults) {
         int asked = spec.prefetch() > 0 ? spec.prefetch() : defaults.prefetch();
         return Math.min(asked, ConsumerSpec.MAX_PREFETCH);
+    }
+
+    /** Records that the listener has refused the sender of a message. */
+    void recordDenial(LocalDelivery delivery, String reason) {
+        context.permissions()
+                .recordWithheld(delivery.principal().orElse(""), Action.SEND, queue(), reason);
     }
 
     public <T> CompletionStage<T> forApplication(CompletableFuture<T> outcome) {

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.rpc.CallDenial;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -107,6 +108,9 @@ public final class Settlements {
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
         long wait = delayed ? delay : QueueState.DEFAULT_PAUSE;
         String reason = error.isEmpty() ? "refused" : error;
+        if (last && error.startsWith(CallDenial.REASON) && !delivery.isSettled()) {
+            delivery.consumer().recordDenial(delivery, error);
+        }
         return fail(delivery, error, wait, last ? reason : null);
     }
 

@@ -34,6 +34,12 @@ final class MessageRecord {
      */
     private static final int BATCHED = 8;
 
+    /**
+     * The node has set the header with the roles. Earlier versions stored whatever the client sent
+     * under that name.
+     */
+    private static final int ROLES_VERIFIED = 16;
+
     /** The id in two parts, the time of sending, and the groups. */
     private static final int FIXED = 4 * Long.BYTES;
 
@@ -75,6 +81,9 @@ final class MessageRecord {
                 (special ? SPECIAL : 0)
                         | (sequence == 0 ? 0 : REPLACES)
                         | (addressed ? ADDRESSED : 0)
+                        | (content.headers().values().containsKey(Headers.ROLES)
+                                ? ROLES_VERIFIED
+                                : 0)
                         | (batch == 0 ? 0 : BATCHED));
         if (special) {
             terms(out, terms);
@@ -134,7 +143,7 @@ final class MessageRecord {
 
     static MessageContent content(ByteBuffer header, ByteBuffer body) {
         FieldReader in = new FieldReader(header);
-        skipHead(in);
+        int flags = skipHead(in);
         Optional<String> topic = in.optionalText();
         String type = in.bits8() == 1 ? Payload.JSON : in.text(COMMON);
         Headers headers = Headers.NONE;
@@ -145,6 +154,9 @@ final class MessageRecord {
                 String name = in.text();
                 values.put(name, in.text());
             }
+            if ((flags & ROLES_VERIFIED) == 0) {
+                values.remove(Headers.ROLES);
+            }
             headers = new Headers(values);
         }
         byte[] bytes = new byte[body.remaining()];
@@ -153,9 +165,9 @@ final class MessageRecord {
     }
 
     /*
-     * A delivery already has the head.
+     * A delivery already has the head, so this returns only its flags.
      */
-    private static void skipHead(FieldReader in) {
+    private static int skipHead(FieldReader in) {
         checkVersion(in);
         in.number();
         in.skip(FIXED);
@@ -178,6 +190,7 @@ final class MessageRecord {
             in.skipText();
             in.skip(1);
         }
+        return flags;
     }
 
     private static void checkVersion(FieldReader in) {

@@ -30,7 +30,8 @@ final class EventMatcher {
 
     /** Returns whether a message passes the header filter, entry pattern and conditions. */
     boolean matches(UnifiedMessage message) {
-        if (!message.headers().contains(plan.spec().filter())) {
+        if (!message.headers().contains(plan.spec().filter())
+                || ControlView.hides(message, plan.viewer())) {
             return false;
         }
         if (plan.entries().isPresent() && !isEntry(plan.entries().get(), message)) {

@@ -23,7 +23,7 @@ public final class OperationActions {
     private static Map<String, Action> table() {
         Map<String, Action> table = new HashMap<>();
         put(table, Action.PUBLISH, "publish");
-        put(table, Action.SUBSCRIBE, "subscribe unsubscribe latest");
+        put(table, Action.SUBSCRIBE, "subscribe unsubscribe subscription.deny latest");
         put(table, Action.SEND, "queue.send queue.sendVia");
         put(table, Action.CONSUME, "queue.consume queue.cancel queue.ack queue.nack queue.extend");
         put(table, Action.BROWSE, "queue.browse queue.dlq.list queue.info");

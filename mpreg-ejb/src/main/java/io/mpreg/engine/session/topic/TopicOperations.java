@@ -12,6 +12,8 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
@@ -44,6 +46,7 @@ public final class TopicOperations {
         registry.nonBlocking("publish", TopicOperations::publish)
                 .nonBlocking("subscribe", TopicOperations::subscribe)
                 .nonBlocking("unsubscribe", TopicOperations::unsubscribe)
+                .nonBlocking("subscription.deny", TopicOperations::deny)
                 .blocking("latest", TopicOperations::latest);
     }
 
@@ -175,6 +178,25 @@ public final class TopicOperations {
     private void unsubscribe(RequestFields fields, PendingReply answer) {
         SubscriptionFeed feed = feeds.remove(fields.text("subscription"));
         answer.ok("removed", feed != null && feed.unsubscribe());
+    }
+
+    /* The node cannot verify the sender, so a remote client reports under its own name. */
+    private void deny(RequestFields fields, PendingReply answer) {
+        String user = fields.text("user", "");
+        String topic = fields.text("topic");
+        String reason = fields.text("reason");
+        String id = fields.text("subscription");
+        if (!feeds.containsKey(id)) {
+            throw MpregRequestException.notFound("subscription", id);
+        }
+        Caller caller = session.caller();
+        session.permissions()
+                .recordWithheld(
+                        caller.origin() == Caller.Origin.REMOTE ? caller.principal() : user,
+                        Action.PUBLISH,
+                        topic,
+                        reason);
+        answer.ok();
     }
 
     public void credit(String subscription, int n) {
