@@ -57,6 +57,7 @@ public final class Cluster implements AutoCloseable {
     private final ClockOffsets offsets;
     private final List<Consumer<Member>> joinListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Member>> lossListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> firstPeerListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile List<Member> members;
 
@@ -80,7 +81,7 @@ public final class Cluster implements AutoCloseable {
         links =
                 new MemberLinks(
                         group,
-                        platform.workers(),
+                        group.workers(),
                         clock,
                         memory,
                         settings.laneBytes(),
@@ -150,6 +151,11 @@ public final class Cluster implements AutoCloseable {
     /** Returns the protocol version of another member; 0 before its first frame. */
     public int version(Member member) {
         return links.version(member);
+    }
+
+    /** Returns the threads for the work between members; they must run no application code. */
+    public Executor workers() {
+        return group.workers();
     }
 
     public Catalog catalog() {
@@ -240,6 +246,11 @@ public final class Cluster implements AutoCloseable {
         lossListeners.add(listener);
     }
 
+    /** Adds a listener for the first view with other members. It runs before any frame passes. */
+    public void onFirstPeers(Runnable listener) {
+        firstPeerListeners.add(listener);
+    }
+
     /** Reports each metric with its name. */
     public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
         registry.accept("cluster.members", () -> members.size());
@@ -278,6 +289,10 @@ public final class Cluster implements AutoCloseable {
             offsets.drop(member);
         }
         left.forEach(this::lost);
+        if (!joined.isEmpty()) {
+            firstPeerListeners.forEach(Cluster::report);
+            firstPeerListeners.clear();
+        }
         joined.forEach(links::open);
         (merged ? without(view, List.of(self)) : joined).forEach(catalog::synchronize);
         joined.forEach(member -> report(joinListeners, member));
@@ -299,12 +314,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     private static void report(List<Consumer<Member>> listeners, Member member) {
-        for (Consumer<Member> listener : listeners) {
-            try {
-                listener.accept(member);
-            } catch (RuntimeException e) {
-                LOG.log(Level.ERROR, "MPREG-1500: a listener for cluster members failed", e);
-            }
+        listeners.forEach(listener -> report(() -> listener.accept(member)));
+    }
+
+    private static void report(Runnable listener) {
+        try {
+            listener.run();
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "MPREG-1500: a listener for cluster members failed", e);
         }
     }
 

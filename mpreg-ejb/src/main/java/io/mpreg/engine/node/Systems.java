@@ -187,7 +187,7 @@ final class Systems implements AutoCloseable {
         exchange.join(
                         members,
                         router,
-                        new ClientContext(Caller.NODE, Codecs.plain(), gate, platform.workers()),
+                        new ClientContext(Caller.NODE, Codecs.plain(), gate, members.workers()),
                         memory)
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));

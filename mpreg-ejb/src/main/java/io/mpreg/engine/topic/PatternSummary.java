@@ -47,7 +47,7 @@ public final class PatternSummary {
 
     /** Creates an empty summary that reports the patterns that enter and leave it. */
     public PatternSummary(int limit, Consumer<String> enter, Consumer<String> leave) {
-        this(limit, MAX_BYTES, enter, leave);
+        this(limit, Math.min(MAX_BYTES, (long) limit * ENTRY_BYTES), enter, leave);
     }
 
     PatternSummary(int limit, long maxBytes, Consumer<String> enter, Consumer<String> leave) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -59,8 +60,7 @@ public final class SimulatedGroup implements Group {
                         return time.millis() + clockOffset;
                     }
                 };
-        return new Platform(
-                clock, this::schedule, task -> schedule(Duration.ZERO, task), Thread::new);
+        return new Platform(clock, this::schedule, workers(), Thread::new);
     }
 
     Timers.Timer schedule(Duration delay, Runnable task) {
@@ -101,6 +101,11 @@ public final class SimulatedGroup implements Group {
     @Override
     public Member self() {
         return self;
+    }
+
+    @Override
+    public Executor workers() {
+        return task -> schedule(Duration.ZERO, task);
     }
 
     @Override

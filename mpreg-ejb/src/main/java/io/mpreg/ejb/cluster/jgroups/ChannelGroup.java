@@ -2,6 +2,8 @@ package io.mpreg.ejb.cluster.jgroups;
 
 import io.mpreg.ejb.cluster.mesh.Mesh;
 import io.mpreg.ejb.cluster.mesh.MeshContext;
+import io.mpreg.ejb.executor.WorkerPool;
+import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.log.LogText;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -42,11 +45,13 @@ public final class ChannelGroup implements Group {
 
     private static final long POLL = Duration.ofMillis(10).toNanos();
     private static final int MAX_ORDERED = 10_000;
+    private static final WorkerSettings WORKERS = new WorkerSettings(4, 64, 65_536);
 
     private final MeshContext context;
     private final Mesh mesh;
     private final ThreadPoolExecutor membership;
     private final ThreadPoolExecutor views;
+    private final WorkerPool workers;
     private volatile @Nullable GroupStack stack;
     private volatile Set<Member> members = Set.of();
     private volatile boolean closed;
@@ -58,6 +63,8 @@ public final class ChannelGroup implements Group {
         this.mesh = mesh;
         membership = ordered(context);
         views = ordered(context);
+        workers =
+                new WorkerPool(WORKERS, context.platform().threads(), context.platform().timers());
     }
 
     private static ThreadPoolExecutor ordered(MeshContext context) {
@@ -77,6 +84,11 @@ public final class ChannelGroup implements Group {
     @Override
     public Member self() {
         return context.self().member();
+    }
+
+    @Override
+    public Executor workers() {
+        return workers;
     }
 
     @Override
@@ -222,6 +234,7 @@ public final class ChannelGroup implements Group {
         }
         membership.shutdownNow();
         views.shutdown();
+        workers.close();
     }
 
     private void await(Duration limit, BooleanSupplier condition) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster.spi;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * The port to group communication: agreed views of the members, and reliable messages between them.
@@ -16,6 +17,12 @@ public interface Group extends AutoCloseable {
 
     /** Returns the address at which the others reach this member. */
     String url();
+
+    /**
+     * Returns the threads for the work between members. Applications cannot occupy them: a function
+     * that waits for another node must not hold the thread that its answer needs.
+     */
+    Executor workers();
 
     /** Begins to look for other members. The node serves alone until a view arrives. */
     void start(Listener listener);

@@ -7,6 +7,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ final class ClusterReplay {
     private final SubscriptionTerms terms;
     private final BacklogReplay replay;
     private final long id;
+    private final long subscribedAt;
     private List<Member> members = List.of();
 
     ClusterReplay(
@@ -51,6 +53,7 @@ final class ClusterReplay {
         this.spec = spec;
         this.terms = terms;
         this.replay = replay;
+        this.subscribedAt = peers.clock.millis();
         this.id = peers.numbers.incrementAndGet();
     }
 
@@ -62,12 +65,34 @@ final class ClusterReplay {
 
     /** Collects the messages once the interest is known everywhere, and starts the delivery. */
     CompletableFuture<Void> complete(CompletableFuture<Void> known, SubscriptionHandle handle) {
-        long now = peers.clock.millis();
-        expireSeams(peers, members, id);
-        List<RetainedMessage> local =
+        return collect(
+                known,
+                handle,
                 replay.retained().stream()
                         .map(entry -> RetainedMessage.of(entry, peers.self))
-                        .toList();
+                        .toList());
+    }
+
+    /** Returns the messages of this node alone. */
+    List<UnifiedMessage> localMessages() {
+        return replay.messages();
+    }
+
+    /**
+     * Adds the other nodes' messages to a subscription that has had those of this node. Needs the
+     * sequencer lock.
+     */
+    void catchUp(SubscriptionHandle handle, CompletableFuture<Void> known) {
+        if (handle.hold()) {
+            begin();
+            var unused = collect(known, handle, List.of());
+        }
+    }
+
+    private CompletableFuture<Void> collect(
+            CompletableFuture<Void> known, SubscriptionHandle handle, List<RetainedMessage> local) {
+        long now = peers.clock.millis();
+        expireSeams(peers, members, id);
         BacklogQuery query =
                 BacklogQuery.first(
                         terms.patterns(),
@@ -81,10 +106,12 @@ final class ClusterReplay {
                                         TopicFrames.BACKLOG,
                                         query,
                                         peer -> peer.replaying.remove(id)))
-                .thenAccept(
+                .thenAcceptAsync(
                         fetched ->
                                 handle.open(
-                                        replay.wanted(BacklogMerge.replay(local, fetched), now)));
+                                        replay.wanted(
+                                                BacklogMerge.replay(local, fetched), subscribedAt)),
+                        peers::execute);
     }
 
     /* Static, so that the timer does not keep the subscription. */
@@ -98,7 +125,8 @@ final class ClusterReplay {
 
     private long age(List<RetainedMessage> local, long now) {
         if (spec.since().isEmpty()) {
-            return Deadlines.millis(spec.backlog());
+            return Deadlines.after(
+                    Math.max(0, now - subscribedAt), Deadlines.millis(spec.backlog()));
         }
         return local.stream()
                 .filter(one -> one.message().id().equals(spec.since().get()))

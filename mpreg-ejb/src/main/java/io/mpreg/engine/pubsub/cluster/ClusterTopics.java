@@ -52,6 +52,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     private final Fanout fanout;
     private final RunReceiver receiver;
     private final BacklogPages pages;
+    private final EarlyReplays early;
     private final ClusterExplainer explainer;
 
     /** Registers the frames and catalog entries of pub/sub with a cluster. */
@@ -70,6 +71,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         fanout = new Fanout(peers, local.backlog(), relay);
         receiver = new RunReceiver(peers, local, relay, interests);
         pages = new BacklogPages(peers, local.backlog());
+        early = new EarlyReplays(peers);
         explainer = new ClusterExplainer(peers, router, fanout, interests);
         cluster.onRequest(
                 TopicFrames.DRAIN,
@@ -92,11 +94,14 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     public Consumer<SubscriptionHandle> subscribing(
             SubscriptionSpec spec, SubscriptionTerms terms, BacklogReplay replay) {
         ClusterReplay everywhere = new ClusterReplay(peers, pages, spec, terms, replay);
-        replay.defer(everywhere::begin);
+        // A group does not catch up, because its members on other nodes may have had the messages.
+        boolean catchesUp = terms.group().isEmpty();
+        replay.defer(catchesUp ? () -> early.begin(everywhere) : everywhere::begin);
         return handle -> {
             changed(handle.subscriber());
-            handle.readyAfter(
-                    replay.isDeferred() ? everywhere.complete(propagated(), handle) : propagated());
+            boolean asks =
+                    replay.isDeferred() && !(catchesUp && early.openAlone(everywhere, handle));
+            handle.readyAfter(asks ? everywhere.complete(propagated(), handle) : propagated());
         };
     }
 

@@ -193,7 +193,7 @@ final class RunReceiver {
             if (blocked.isEmpty()) {
                 answer.run();
             } else {
-                shared.sequencer.defer(() -> peers.execute(answer));
+                shared.sequencer.defer(() -> peers.executeBlocking(answer));
             }
         }
 

@@ -316,6 +316,10 @@ final class TopicLink {
     CompletableFuture<Void> drain() {
         CompletableFuture<Void> empty = new CompletableFuture<>();
         synchronized (this) {
+            // Two nodes that stop together each drain this link.
+            if (drained != null && !drained.isDone()) {
+                return drained.copy();
+            }
             drained = empty;
         }
         Timers.Timer timeout =

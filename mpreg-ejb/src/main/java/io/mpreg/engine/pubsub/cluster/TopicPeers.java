@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -89,15 +90,24 @@ final class TopicPeers {
                 .whenComplete((answer, failure) -> unanswered.add(failure == null ? 0 : 1));
     }
 
-    /** Runs a task on a worker, as soon as there is one. */
+    /** Runs a task on a worker of the cluster, as soon as there is one. */
     void execute(Runnable task) {
+        execute(cluster.workers(), task);
+    }
+
+    /** Runs a task that waits for a subscriber, on a worker of the node. */
+    void executeBlocking(Runnable task) {
+        execute(shared.platform.workers(), task);
+    }
+
+    private void execute(Executor workers, Runnable task) {
         try {
-            shared.platform.workers().execute(task);
+            workers.execute(task);
         } catch (RuntimeException noThread) {
             if (shared.isClosed()) {
                 task.run();
             } else {
-                later(RETRY, task);
+                shared.platform.timers().schedule(RETRY, () -> execute(workers, task));
             }
         }
     }

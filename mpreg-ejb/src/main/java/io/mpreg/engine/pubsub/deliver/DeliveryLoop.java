@@ -106,6 +106,10 @@ final class DeliveryLoop implements CooperativeTask {
         return opening;
     }
 
+    void hold() {
+        opening = true;
+    }
+
     void open() {
         opening = false;
     }

@@ -390,6 +390,17 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         return replayed;
     }
 
+    /** Suspends delivery until the next {@link #open}; returns false if that listener has left. */
+    boolean hold(ListenerAdapter current) {
+        synchronized (lock) {
+            if (!isFor(current)) {
+                return false;
+            }
+            loop.hold();
+            return true;
+        }
+    }
+
     /** Starts delivery with a replay, unless that waits for other nodes. */
     int open(BacklogReplay replay) {
         return replay.isDeferred() ? 0 : open(replay.messages());

@@ -53,6 +53,11 @@ public final class SubscriptionHandle implements LocalSubscription {
         return subscriber;
     }
 
+    /** Suspends delivery until {@link #open}; returns false if the subscription is over. */
+    public boolean hold() {
+        return subscriber.hold(listener);
+    }
+
     /** Starts a delivery that has waited for the backlogs of other nodes. */
     public void open(List<UnifiedMessage> past) {
         if (durable || !isOver()) {

@@ -45,7 +45,13 @@ public final class ClusterRpc {
         requests = new RemoteRequests(host, cluster, durable);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
-        cluster.onRequest(RequestQuery.TYPE, new QueryAnswers(open, durable, own));
+        cluster.onRequest(
+                RequestQuery.TYPE,
+                new QueryAnswers(
+                        open,
+                        durable,
+                        new ClientContext(
+                                own.caller(), own.codec(), own.gate(), cluster.workers())));
     }
 
     public FunctionCatalog functions() {
