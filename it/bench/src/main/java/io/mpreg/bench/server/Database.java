@@ -36,9 +36,14 @@ public record Database(String url) {
     }
 
     Class<?> xaDataSource() {
-        return url.startsWith("jdbc:h2:")
-                ? org.h2.jdbcx.JdbcDataSource.class
-                : org.postgresql.xa.PGXADataSource.class;
+        try {
+            return Class.forName(
+                    url.startsWith("jdbc:h2:")
+                            ? "org.h2.jdbcx.JdbcDataSource"
+                            : "org.postgresql.xa.PGXADataSource");
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("the driver for " + url + " is missing", e);
+        }
     }
 
     Path driverJar() {

@@ -160,7 +160,7 @@ public final class FaultProxy implements AutoCloseable {
             cut();
         }
 
-        public void cut() {
+        void cut() {
             tunnels.remove(this);
             quietly(client);
             quietly(server);
