@@ -9,7 +9,11 @@ import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.NodeIdentity;
 import io.mpreg.engine.node.NodeSettings;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.ref.WeakReference;
+import java.lang.runtime.ObjectMethods;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -104,8 +108,25 @@ class GoneApplicationTest {
         }
     }
 
+    /* JDK 17 holds the types of the last record whose generated methods it has linked, until the next one. */
+    private static void displaceRecordCache() {
+        MethodHandles.Lookup lookup = MethodHandles.lookup();
+        try {
+            MethodHandle getter =
+                    lookup.findVirtual(
+                            NodeIdentity.class, "node", MethodType.methodType(String.class));
+            for (String method : List.of("equals", "hashCode", "toString")) {
+                ObjectMethods.bootstrap(
+                        lookup, method, MethodHandle.class, NodeIdentity.class, "node", getter);
+            }
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private static void assertUnloaded(WeakReference<ClassLoader> gone) throws Exception {
         for (int i = 0; i < 200 && gone.get() != null; i++) {
+            displaceRecordCache();
             System.gc();
             Thread.sleep(20);
         }
