@@ -52,10 +52,10 @@ public final class TopicsAcrossNodes {
         // Twice, because each subject makes the JIT compiler redo code that they share.
         for (int pass = 0; pass < 2; pass++) {
             for (TopicSubject subject : subjects) {
-                subject.flow().run(options.number("warmup", quick ? 2 : 10) / 2.0);
+                subject.flow().run(options.number("warmup", quick ? 2 : 14) / 2.0);
             }
         }
-        int rounds = options.number("rounds", quick ? 3 : 5);
+        int rounds = options.number("rounds", quick ? 3 : 9);
         for (int round = 1; round <= rounds; round++) {
             StringBuilder said = new StringBuilder("topics: round " + round + " of " + rounds);
             for (TopicSubject subject : subjects) {

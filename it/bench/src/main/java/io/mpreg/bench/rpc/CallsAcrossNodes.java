@@ -35,7 +35,7 @@ public final class CallsAcrossNodes {
             lineup.vertx(root);
             lineup.hazelcast(root);
             List<CallSubject> subjects = lineup.subjects();
-            int calls = options.number("calls", quick ? 500 : 2000);
+            int calls = options.number("calls", quick ? 500 : 5000);
             lines.progress("calls: warming up");
             for (CallSubject subject : subjects) {
                 Callers.latency(subject.callee(), calls);
@@ -43,7 +43,7 @@ public final class CallsAcrossNodes {
                         subject.callee(), callers, options.number("warmup", quick ? 1 : 6));
                 Callers.latency(subject.callee(), calls);
             }
-            int rounds = options.number("rounds", quick ? 3 : 5);
+            int rounds = options.number("rounds", quick ? 3 : 13);
             for (int round = 1; round <= rounds; round++) {
                 lines.progress("calls: round " + round + " of " + rounds);
                 for (CallSubject subject : subjects) {

@@ -45,6 +45,9 @@ final class TopicLink {
     /** A flush this soon after the last one goes to a worker, so that more records can join it. */
     private static final long BUSY_NANOS = 50_000;
 
+    /** The number of messages from which a run is worth its own write, however busy the link is. */
+    private static final int FEW_MESSAGES = 32;
+
     /** The longest pause of a publisher, and the time after which a shut window is probed. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -161,11 +164,15 @@ final class TopicLink {
     }
 
     private void flushSoon() {
-        if (peers.clock.nanos() - flushedNanos < BUSY_NANOS) {
+        if (peers.clock.nanos() - flushedNanos < BUSY_NANOS && hasFewMessages()) {
             peers.execute(flush);
         } else {
             flush();
         }
+    }
+
+    private synchronized boolean hasFewMessages() {
+        return messages < FEW_MESSAGES && waiting.isEmpty();
     }
 
     private void flush() {
