@@ -97,7 +97,7 @@ public interface MpregClient {
     /**
      * Returns the client that prepares transactions, and lists and decides undecided ones.
      *
-     * @since 0.2
+     * @since 0.1
      */
     default TransactionClient transactions() {
         throw MpregException.of(

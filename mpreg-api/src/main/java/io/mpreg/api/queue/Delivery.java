@@ -81,7 +81,7 @@ public interface Delivery<T> {
      * Keeps this delivery from timing out for the given time, counted from now. Unlike {@link
      * #extend}, it never shortens the time that is left.
      *
-     * @since 0.2
+     * @since 0.1
      */
     default CompletionStage<Boolean> keepAlive(Duration time) {
         return extend(time);

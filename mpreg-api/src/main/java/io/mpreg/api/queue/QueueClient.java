@@ -55,7 +55,7 @@ public interface QueueClient {
      * @return the new settings
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} for another {@code
      *     type}, {@code durability} or {@code singleActive}, which cannot change
-     * @since 0.2
+     * @since 0.1
      */
     default QueueSettings configure(QueueSpec spec) {
         throw MpregException.of(

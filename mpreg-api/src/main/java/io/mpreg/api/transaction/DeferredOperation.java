@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.2
+ * @since 0.1
  */
 public sealed interface DeferredOperation {
     /** The kinds of operations. */

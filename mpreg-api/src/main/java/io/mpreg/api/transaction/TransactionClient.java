@@ -32,7 +32,7 @@ import java.util.Map;
  * unless the caller is an operator; {@link io.mpreg.api.ErrorCode#CONFLICT} for a transaction that
  * was decided otherwise.
  *
- * @since 0.2
+ * @since 0.1
  */
 public interface TransactionClient {
     /** Fails as {@link #prepare} would fail for this operation now, and stores nothing. */

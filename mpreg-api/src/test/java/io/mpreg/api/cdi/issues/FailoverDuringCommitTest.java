@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,10 @@ class FailoverDuringCommitTest {
                 () -> {
                     assertThatThrownBy(() -> mpreg.queues().list())
                             .isInstanceOf(MpregUnavailableException.class);
+                    // The request fails before the client has moved.
+                    for (int i = 0; i < 3_000 && mpreg.node().node().equals("first"); i++) {
+                        LockSupport.parkNanos(10_000_000);
+                    }
                     assertThat(mpreg.node().node()).isEqualTo("second");
                 });
     }
