@@ -67,6 +67,7 @@ class WireConformanceOrderTest {
         // Closing the connection returns the deliveries of the cancelled consumers.
         to.cut();
         WirePeer next = node.peer();
+        next.until(() -> number(next.ok("queue.info", "'queue':'do'"), "stats/inFlight") == 0);
         next.ok("queue.consume", "'queue':'do','consumer':'last','prefetch':1000");
         List<Long> got = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
