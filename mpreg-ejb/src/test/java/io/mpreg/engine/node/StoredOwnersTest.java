@@ -4,6 +4,7 @@ import static io.mpreg.engine.node.RuledNode.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,7 +60,8 @@ ok queue.send 'queue':'q','payload':'new','guarantee':'BROADCAST'
         user.ok("queue.delete", "'queue':'q'");
     }
 
-    @Test
+    // Repeated, because the cancellation races with the resumption of the call.
+    @RepeatedTest(20)
     void aWaitingDurableCallIsCancelledByItsOwnerOnly() {
         try (RuledNode node = new RuledNode(data)) {
             node.connect("ann")

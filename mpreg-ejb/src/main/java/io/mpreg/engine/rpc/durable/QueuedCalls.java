@@ -67,6 +67,7 @@ public final class QueuedCalls implements DurableCalls {
     private final DurableSettings settings;
     private final ResultStore results;
     private final StoredCallRunner runner;
+    private final RecoveredCalls recovered = new RecoveredCalls();
     private final Map<String, PendingCall> pendingCalls = new ConcurrentHashMap<>();
     private volatile @Nullable Consumer consumer;
     private volatile boolean closed;
@@ -96,6 +97,12 @@ public final class QueuedCalls implements DurableCalls {
      */
     public QueuedCalls open() {
         if (queues.info(QUEUE).isPresent()) {
+            visitor.visit(
+                    QUEUE,
+                    message -> {
+                        recovered.add(message.headers());
+                        return true;
+                    });
             begin();
         }
         return this;
@@ -116,7 +123,13 @@ public final class QueuedCalls implements DurableCalls {
                 queues.<Payload>consume(
                         ConsumerSpec.of(QUEUE).prefetch(settings.parallel()),
                         Payload.class,
-                        runner::take);
+                        delivery -> {
+                            try {
+                                runner.take(delivery);
+                            } finally {
+                                recovered.taken(delivery.headers());
+                            }
+                        });
     }
 
     @Override
@@ -413,10 +426,20 @@ public final class QueuedCalls implements DurableCalls {
         PendingCall pending = pendingCalls.get(requestId);
         if (pending == null) {
             Optional<StoredCall> waiting = waiting(requestId);
-            if (waiting.isEmpty() || results.digest(requestId).isPresent()) {
+            if (results.digest(requestId).isPresent()) {
                 return false;
             }
-            pending = pendingCalls.computeIfAbsent(requestId, id -> new PendingCall(waiting.get()));
+            if (waiting.isPresent()) {
+                pending =
+                        pendingCalls.computeIfAbsent(
+                                requestId, id -> new PendingCall(waiting.get()));
+            } else {
+                recovered.awaitTaken(requestId);
+                pending = pendingCalls.get(requestId);
+            }
+        }
+        if (pending == null) {
+            return false;
         }
         CallRights.authorizeCancel(by, pending.call().caller(), pending.call().request());
         if (pending.cancel("the request was cancelled")) {
