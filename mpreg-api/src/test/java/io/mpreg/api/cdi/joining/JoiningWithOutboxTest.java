@@ -164,6 +164,9 @@ class JoiningWithOutboxTest extends TransactionFixture {
         committed(() -> mpreg.queues().send("q", 2));
         NodeRegistry.publish(node);
         assertThat(atNode.awaitDelivery()).isEqualTo("q 2");
+        for (int i = 0; i < 3_000 && !log.toString().contains("act-as=caller"); i++) {
+            Thread.sleep(10);
+        }
         assertThat(log).anyMatch(line -> line.contains("act-as=caller"));
     }
 
