@@ -41,6 +41,8 @@
     <caffeine.version>3.2.4</caffeine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
+    <microraft.version>0.9</microraft.version>
+    <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <!-- Tests -->
@@ -162,6 +164,21 @@
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
         <version>${jgroups.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.microraft</groupId>
+        <artifactId>microraft</artifactId>
+        <version>${microraft.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-jdk14</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
 
       <dependency>

@@ -1,10 +1,31 @@
 package io.mpreg.api.queue;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A queue: its settings and its counts.
  *
  * <p><b>Threads.</b> Immutable.
  *
+ * @param leader the node that serves a replicated queue; otherwise empty
+ * @param replicas the nodes that store a replicated queue, the leader included; otherwise empty
  * @since 0.1
  */
-public record QueueInfo(String name, QueueSettings settings, QueueStats stats, boolean paused) {}
+public record QueueInfo(
+        String name,
+        QueueSettings settings,
+        QueueStats stats,
+        boolean paused,
+        Optional<String> leader,
+        List<String> replicas) {
+
+    public QueueInfo {
+        replicas = List.copyOf(replicas);
+    }
+
+    /** Describes a queue that is not replicated. */
+    public QueueInfo(String name, QueueSettings settings, QueueStats stats, boolean paused) {
+        this(name, settings, stats, paused, Optional.empty(), List.of());
+    }
+}

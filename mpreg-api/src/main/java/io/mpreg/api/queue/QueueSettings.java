@@ -22,7 +22,37 @@ public record QueueSettings(
         boolean deadLetter,
         Durability durability,
         boolean singleActive,
-        Duration delay) {
+        Duration delay,
+        int replicas) {
+    /** Creates the settings of a queue that is not replicated. */
+    public QueueSettings(
+            QueueType type,
+            int maxDepth,
+            int maxRetries,
+            Duration ackTimeout,
+            Optional<Duration> timeToLive,
+            Duration backoff,
+            Dedupe dedupe,
+            Duration dedupeWindow,
+            boolean deadLetter,
+            Durability durability,
+            boolean singleActive,
+            Duration delay) {
+        this(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                1);
+    }
 
     /** Creates the settings of a queue without a delay. */
     public QueueSettings(
@@ -50,5 +80,23 @@ public record QueueSettings(
                 durability,
                 singleActive,
                 Duration.ZERO);
+    }
+
+    /** Returns these settings with another number of replicas. */
+    public QueueSettings withReplicas(int nodes) {
+        return new QueueSettings(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                nodes);
     }
 }

@@ -29,6 +29,8 @@ import java.util.OptionalInt;
  * @param durability the durability that a message has when its send completes
  * @param oneActive whether only one consumer of a group gets messages at a time
  * @param delay the delay before the first delivery of a message that has no delay of its own
+ * @param replicas the number of nodes that store the queue: 1, 3, 5 or 7. A send completes when a
+ *     majority has the message on disk
  * @since 0.1
  */
 public record QueueSpec(
@@ -44,7 +46,8 @@ public record QueueSpec(
         Optional<Boolean> keepsDead,
         Optional<Durability> durability,
         Optional<Boolean> oneActive,
-        Optional<Duration> delay) {
+        Optional<Duration> delay,
+        OptionalInt replicas) {
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
@@ -58,8 +61,41 @@ public record QueueSpec(
         Objects.requireNonNull(duplicates, "duplicates");
         Objects.requireNonNull(keepsDead, "keepsDead");
         Objects.requireNonNull(delay, "delay");
+        Objects.requireNonNull(replicas, "replicas");
         Objects.requireNonNull(dedupeWindow, "dedupeWindow");
         Objects.requireNonNull(durability, "durability");
+    }
+
+    /** Creates settings with the default number of replicas. */
+    public QueueSpec(
+            String name,
+            Optional<QueueType> order,
+            OptionalInt maxDepth,
+            OptionalInt maxRetries,
+            Optional<Duration> ackTimeout,
+            Optional<Duration> timeToLive,
+            Optional<Duration> backoff,
+            Optional<Dedupe> duplicates,
+            Optional<Duration> dedupeWindow,
+            Optional<Boolean> keepsDead,
+            Optional<Durability> durability,
+            Optional<Boolean> oneActive,
+            Optional<Duration> delay) {
+        this(
+                name,
+                order,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                duplicates,
+                dedupeWindow,
+                keepsDead,
+                durability,
+                oneActive,
+                delay,
+                OptionalInt.empty());
     }
 
     /** Creates settings with explicit deduplication and dead-letter choices, and no delay. */
@@ -172,6 +208,7 @@ public record QueueSpec(
         differ(all, "durability", has.durability(), durability);
         differ(all, "singleActive", has.singleActive(), oneActive.filter(Boolean::booleanValue));
         differ(all, "delay", has.delay(), delay);
+        differ(all, "replicas", has.replicas(), boxed(replicas));
         return all;
     }
 
@@ -223,6 +260,7 @@ public record QueueSpec(
         private Optional<Boolean> deadLetter = Optional.empty();
         private Optional<Durability> durability = Optional.empty();
         private Optional<Boolean> singleActive = Optional.empty();
+        private OptionalInt replicas = OptionalInt.empty();
         private Optional<Duration> delay = Optional.empty();
 
         private Builder(String name) {
@@ -289,6 +327,11 @@ public record QueueSpec(
             return this;
         }
 
+        public Builder replicas(int nodes) {
+            replicas = OptionalInt.of(nodes);
+            return this;
+        }
+
         public QueueSpec build() {
             return new QueueSpec(
                     name,
@@ -303,7 +346,8 @@ public record QueueSpec(
                     deadLetter,
                     durability,
                     singleActive,
-                    delay);
+                    delay,
+                    replicas);
         }
     }
 }

@@ -23,7 +23,9 @@ public final class QueueFrames {
                 reply.text("queue"),
                 settings(reply.object("config")),
                 stats(reply.object("stats")),
-                reply.flag("paused"));
+                reply.flag("paused"),
+                reply.optionalText("leader"),
+                reply.texts("replicas"));
     }
 
     static QueueSettings settings(Fields config) {
@@ -39,7 +41,8 @@ public final class QueueFrames {
                 config.flag("deadLetter"),
                 config.choice("durability", Durability.class, Durability.DISK),
                 config.flag("singleActive"),
-                config.has("delayMs") ? config.millis("delayMs") : Duration.ZERO);
+                config.has("delayMs") ? config.millis("delayMs") : Duration.ZERO,
+                config.has("replicas") ? config.integer("replicas") : 1);
     }
 
     private static QueueStats stats(Fields stats) {

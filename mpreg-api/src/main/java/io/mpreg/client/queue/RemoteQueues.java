@@ -4,6 +4,7 @@ import static java.util.function.Function.identity;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ValueCodec;
@@ -84,6 +85,7 @@ public final class RemoteQueues implements QueueClient {
                         .millis("delayMs", spec.delay());
         spec.oneActive().ifPresent(single -> request.with("singleActive", single));
         spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
+        spec.replicas().ifPresent(nodes -> request.with("replicas", nodes));
         spec.maxDepth().ifPresent(depth -> request.with("maxDepth", depth));
         spec.maxRetries().ifPresent(times -> request.with("maxRetries", times));
         return request;
@@ -100,6 +102,13 @@ public final class RemoteQueues implements QueueClient {
     @Override
     public boolean create(QueueSpec spec) {
         Fields reply = ask(described("queue.create", spec));
+        if (spec.replicas().orElse(1) != 1 && !reply.has("replicas")) {
+            throw MpregRequestException.field(
+                    "replicas",
+                    "the node is too old for it, so queue '"
+                            + spec.name()
+                            + "' exists without replicas; delete the queue and upgrade the node");
+        }
         Map<?, ?> differs = reply.object("differs").fields();
         if (!differs.isEmpty()) {
             LOG.log(

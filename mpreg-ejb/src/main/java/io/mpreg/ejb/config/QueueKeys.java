@@ -1,9 +1,14 @@
 package io.mpreg.ejb.config;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
+import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** The keys of queues and of the journal that keeps them. */
@@ -36,7 +41,36 @@ final class QueueKeys {
                 keys.size("mpreg.queue.memory", preset.cacheBytes(), 0, LARGE),
                 keys.number("mpreg.queue.max-dead-letters", preset.maxDeadLetters(), 1, MANY),
                 keys.duration("mpreg.queue.group-time", preset.groupTime(), NONE, YEAR),
-                keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY));
+                keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY),
+                new ReplicaSettings(
+                        keys.rules(
+                                "mpreg.queue.replicas",
+                                List.of(),
+                                "1, 3, 5 or 7, or rules such as 'scratch.#=1, orders.#=3'",
+                                QueueKeys::replicaRules),
+                        keys.duration(
+                                "mpreg.queue.replace-after",
+                                preset.replication().replaceAfter(),
+                                NONE,
+                                YEAR)));
+    }
+
+    private static List<ReplicaSettings.Rule> replicaRules(String text) {
+        return Arrays.stream(text.split("[,;]", -1))
+                .filter(rule -> !rule.isBlank())
+                .map(QueueKeys::replicaRule)
+                .toList();
+    }
+
+    private static ReplicaSettings.Rule replicaRule(String text) {
+        int equals = text.lastIndexOf('=');
+        try {
+            return new ReplicaSettings.Rule(
+                    TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals).strip()),
+                    Integer.parseInt(text.substring(equals + 1).strip()));
+        } catch (MpregRequestException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     private QueueSettings queue(QueueSettings preset) {

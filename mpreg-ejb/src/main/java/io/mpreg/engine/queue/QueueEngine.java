@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
@@ -20,9 +21,11 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.Router;
@@ -34,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +56,7 @@ public final class QueueEngine implements AutoCloseable {
     private final TopicSender topicSending;
     private final DeferredSends deferred;
     private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
+    private volatile QueueReplication replication = QueueReplication.NONE;
     private int numbers;
     private volatile boolean closed;
 
@@ -101,6 +106,38 @@ public final class QueueEngine implements AutoCloseable {
         return new LocalQueues(this, shared, topicSending, context, true);
     }
 
+    /** Adds the replicated queues of a cluster. */
+    public void replicateWith(Function<QueueContext, QueueReplication> factory) {
+        replication = factory.apply(shared);
+    }
+
+    /** Returns the replicated queues. */
+    public QueueReplication replication() {
+        return replication;
+    }
+
+    /**
+     * Returns the number of replicas of a new queue. The default applies only to durable queues.
+     */
+    public int replicas(QueueSpec spec) {
+        Durability durability = spec.durability().orElse(shared.settings.queue().durability());
+        int replicas =
+                ReplicaSettings.check(
+                        spec.replicas()
+                                .orElseGet(
+                                        () ->
+                                                durability == Durability.DISK
+                                                        ? shared.settings
+                                                                .replication()
+                                                                .replicas(spec.name())
+                                                        : 1));
+        if (replicas > 1 && durability != Durability.DISK) {
+            throw MpregRequestException.field(
+                    "replicas", "a replicated queue needs the durability DISK, not " + durability);
+        }
+        return replicas;
+    }
+
     /** Returns the sends that wait for a commit. */
     public DeferredSends deferred() {
         return deferred;
@@ -139,7 +176,8 @@ public final class QueueEngine implements AutoCloseable {
 
     @Nullable LiveQueue find(String name) {
         checkOpen();
-        return queues.get(name);
+        LiveQueue led = replication.find(name);
+        return led != null ? led : queues.get(name);
     }
 
     /** Visits the waiting messages of a queue until {@code each} returns false. */
@@ -152,7 +190,11 @@ public final class QueueEngine implements AutoCloseable {
         LiveQueue queue = find(name);
         if (queue == null) {
             QueueArguments.check(name);
-            throw MpregRequestException.notFound("queue", name);
+            throw replication.exists(name)
+                    ? MpregException.of(
+                            ErrorCode.UNAVAILABLE,
+                            "this node does not lead queue '" + name + "' now; try again")
+                    : MpregRequestException.notFound("queue", name);
         }
         return queue;
     }
@@ -161,7 +203,7 @@ public final class QueueEngine implements AutoCloseable {
     LiveQueue getOrCreate(String name, Permissions by) {
         LiveQueue queue = find(name);
         if (queue == null && shared.settings.autoCreate()) {
-            create(name, shared.settings.queue(), by);
+            create(name, shared.settings.queue().withReplicas(replicas(QueueSpec.named(name))), by);
             queue = find(name);
         }
         return queue == null ? get(name) : queue;
@@ -187,12 +229,39 @@ public final class QueueEngine implements AutoCloseable {
 
     boolean create(QueueSpec spec, @Nullable Permissions by) {
         QueueArguments.check(spec.name());
-        return create(spec.name(), QueueArguments.settings(spec, shared.settings.queue()), by);
+        return create(
+                spec.name(),
+                QueueArguments.settings(spec, shared.settings.queue())
+                        .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec)),
+                by);
+    }
+
+    private boolean createReplicated(
+            String name, QueueSettings settings, @Nullable Permissions by) {
+        if (find(name) != null) {
+            return false;
+        }
+        if (by != null) {
+            by.authorizeUnlessDenied(Action.ADMINISTER, name);
+            by.limits()
+                    .checkShare(
+                            UserLimits.Resource.QUEUES,
+                            shared.settings.maxQueues(),
+                            replication.makers(),
+                            maker -> maker);
+        }
+        return replication.create(name, settings, by == null ? "" : by.caller().owner());
     }
 
     /* The maker is null if it is the node. */
     private boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
         QueueArguments.check(name);
+        if (replication.exists(name)) {
+            return false;
+        }
+        if (settings.replicas() > 1) {
+            return createReplicated(name, settings, by);
+        }
         creationLock.lock();
         try {
             checkOpen();
@@ -242,6 +311,9 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     boolean delete(String name) {
+        if (replication.delete(name)) {
+            return true;
+        }
         LiveQueue queue;
         creationLock.lock();
         try {

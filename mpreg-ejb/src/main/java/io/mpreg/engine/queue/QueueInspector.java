@@ -27,13 +27,16 @@ public final class QueueInspector {
     }
 
     QueueInfo info() {
+        List<String> replicas = queue.shared().store.replicas();
         return queue.call(
                 state ->
                         new QueueInfo(
                                 queue.name(),
                                 queue.settings(),
                                 state.stats(),
-                                state.groups().isPaused()));
+                                state.groups().isPaused(),
+                                replicas.stream().findFirst(),
+                                replicas.stream().sorted().toList()));
     }
 
     /** Returns the first waiting messages, with delayed ones last. */

@@ -76,7 +76,7 @@ final class Redrive implements Runnable {
             }
             List<Resend> moving = some(all.subList(begun, begun + count));
             begun += count;
-            shared.store.drive();
+            target.shared().store.drive();
             CompletableFuture<Void> stored =
                     CompletableFuture.allOf(
                             moving.stream()
@@ -158,7 +158,12 @@ final class Redrive implements Runnable {
         StoredMessage.Replaced replaced = new StoredMessage.Replaced(copy.ref(), copy.group());
         return target.writer()
                 .resend(
-                        new StoredMessage(head, content, Optional.of(replaced)),
+                        new StoredMessage(
+                                head,
+                                content,
+                                target.shared().store == shared.store
+                                        ? Optional.of(replaced)
+                                        : Optional.empty()),
                         // Must precede any acknowledgement, or the dead letter could come back.
                         () -> queue.run(state -> state.discardDead(copy)));
     }

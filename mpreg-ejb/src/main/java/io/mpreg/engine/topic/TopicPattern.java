@@ -37,6 +37,11 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
         return SegmentMatcher.matches(value, topic.value());
     }
 
+    /** Returns whether this pattern matches a dotted name that need not be a valid topic. */
+    public boolean matchesName(String name) {
+        return SegmentMatcher.matches(value, name);
+    }
+
     /**
      * Returns whether this pattern matches every topic that another one matches. The limits on the
      * length of topics play no part.

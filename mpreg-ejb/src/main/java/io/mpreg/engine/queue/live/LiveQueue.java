@@ -30,6 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one queue's {@link QueueState} on this node: supplies the lock and the time, and carries out
@@ -65,6 +66,9 @@ public final class LiveQueue {
     private final QueueWriter writer;
     private final Settlements settlements;
     private volatile boolean closed;
+
+    /** The refusal of a queue that this node no longer leads. */
+    private volatile @Nullable MpregException deposed;
 
     /** True if the store had no space for the current definition. */
     private volatile boolean unsaved;
@@ -284,7 +288,7 @@ public final class LiveQueue {
                                             s.groups().stored(),
                                             bindings.all(),
                                             owner));
-            if (!closed) {
+            if (!closed || deposed != null) {
                 shared.store.save(current);
             }
             unsaved = false;
@@ -314,6 +318,7 @@ public final class LiveQueue {
         run(s -> s.groups().join(groupName));
         return call(
                 s -> {
+                    checkOpen();
                     ConsumerGroup group = s.groups().join(groupName);
                     LocalConsumer consumer =
                             new LocalConsumer(
@@ -331,6 +336,10 @@ public final class LiveQueue {
     }
 
     int take(LocalConsumer consumer, LocalDelivery[] into) {
+        if (!shared.store.mayDeliver() && !consumer.isGone()) {
+            refused(consumer);
+            return 0;
+        }
         beginStep();
         try {
             return state.take(consumer, into);
@@ -339,7 +348,10 @@ public final class LiveQueue {
         }
     }
 
-    /** Suspends a consumer for a moment, because its executor has refused a task. */
+    /**
+     * Suspends a consumer for a moment, because its executor has refused a task or the lease is
+     * over.
+     */
     void refused(LocalConsumer consumer) {
         run(s -> s.groups().refused(consumer));
         shared.platform.timers().schedule(RETRY, () -> run(s -> s.groups().retry(consumer)));
@@ -376,6 +388,17 @@ public final class LiveQueue {
         run(s -> s.groups().pause(true));
         timer.off();
         bindings.clear();
+    }
+
+    /**
+     * Closes a queue that this node no longer leads, and ends its consumers without waiting for
+     * their listeners.
+     */
+    public void depose(MpregException reason) {
+        deposed = reason;
+        close();
+        consumers().forEach(consumer -> consumer.deposed(reason));
+        run(s -> capacity.close());
     }
 
     public boolean isClosed() {
@@ -428,7 +451,8 @@ public final class LiveQueue {
 
     void checkOpen() {
         if (closed) {
-            throw MpregRequestException.notFound("queue", name);
+            MpregException reason = deposed;
+            throw reason != null ? reason : MpregRequestException.notFound("queue", name);
         }
     }
 

@@ -150,6 +150,16 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                         ErrorCode.NOT_FOUND,
                         "queue '" + queue() + "' was deleted, and with it consumer '" + id + "'",
                         Map.of("queue", queue(), "consumer", id));
+        endWith(why);
+    }
+
+    /** Ends the consumer because another node leads its queue. */
+    void deposed(MpregException why) {
+        live.run(s -> s.detach(this, ConsumerEnd.LOST));
+        endWith(why);
+    }
+
+    private void endWith(MpregException why) {
         Runnable fail = () -> ended.completeExceptionally(why);
         try {
             context.callbacks().execute(fail);
@@ -252,7 +262,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             return;
         }
         delivery.handed(live.shared().platform.clock().nanos());
-        if (isGone()) {
+        if (isGone() || !live.shared().store.mayDeliver()) {
             // The thread that ended the consumer may have assumed that the listener has this
             // delivery.
             live.run(s -> s.giveBack(delivery));

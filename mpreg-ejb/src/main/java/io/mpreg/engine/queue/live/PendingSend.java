@@ -84,4 +84,15 @@ final class PendingSend implements QueueStore.Progress {
         queue.writer().abandon(this);
         outcome.completeExceptionally(reason);
     }
+
+    @Override
+    public void storedBefore() {
+        queue.writer().abandon(this);
+        outcome.complete(
+                new SendReceipt(
+                        message.head().id(),
+                        QueueEvents.correlation(message),
+                        false,
+                        Durability.DISK));
+    }
 }

@@ -34,7 +34,10 @@ public final class QueueArguments {
         requireUnchanged(spec, "type", current.type(), spec.order());
         requireUnchanged(spec, "durability", current.durability(), spec.durability());
         requireUnchanged(spec, "singleActive", current.singleActive(), spec.oneActive());
-        return settings(spec, current, current.type(), current.singleActive());
+        requireUnchanged(
+                spec, "replicas", current.replicas(), spec.replicas().stream().boxed().findAny());
+        return settings(spec, current, current.type(), current.singleActive())
+                .withReplicas(current.replicas());
     }
 
     private static void requireUnchanged(

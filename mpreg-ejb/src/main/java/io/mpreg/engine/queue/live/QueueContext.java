@@ -35,7 +35,7 @@ public final class QueueContext {
     public final QueueStore store;
     public final RandomGenerator random;
     final QueueEvents events;
-    public final ConfirmedBatches batches = new ConfirmedBatches();
+    public final ConfirmedBatches batches;
 
     public final MemoryBudget memory;
 
@@ -65,11 +65,31 @@ public final class QueueContext {
         this.random = random;
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
+        this.batches = new ConfirmedBatches();
         this.account = memory.account("queues");
         this.contentMemory = new QueueMemory(account, settings.cacheBytes());
         this.readAhead =
                 new BoundedCounter(
                         Math.max(MIN_READ_AHEAD_BYTES, settings.cacheBytes() / AHEAD_PART));
+    }
+
+    /**
+     * Creates the context of the queues in another store, which share all else with the node's own.
+     */
+    public QueueContext(QueueContext own, QueueStore store) {
+        this.store = store;
+        this.settings = own.settings;
+        this.node = own.node;
+        this.platform = own.platform;
+        this.ulids = own.ulids;
+        this.router = own.router;
+        this.random = own.random;
+        this.events = own.events;
+        this.batches = own.batches;
+        this.memory = own.memory;
+        this.account = own.account;
+        this.contentMemory = own.contentMemory;
+        this.readAhead = own.readAhead;
     }
 
     /** Returns the monotonic time in milliseconds. */

@@ -96,7 +96,12 @@ public final class QueueWriter {
             }
         }
         try {
-            reserveCapacity(pending.size);
+            if (message.origin().repeat() && queue.settings().replicas() > 1) {
+                // The queue may be full because it has this message already.
+                forceCapacity(pending.size);
+            } else {
+                reserveCapacity(pending.size);
+            }
         } catch (MpregException e) {
             unclaim(pending);
             failDuplicates(pending, e);

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param maxDeadLetters the limit of dead letters per queue; the oldest go first
  * @param groupTime the time after which a group without consumers is removed, unless it is the last
  * @param quietTime the time for which a closing consumer or node waits for a running listener
+ * @param replication the settings of replicated queues
  */
 public record QueueEngineSettings(
         QueueSettings queue,
@@ -36,7 +37,8 @@ public record QueueEngineSettings(
         long cacheBytes,
         int maxDeadLetters,
         Duration groupTime,
-        Duration quietTime) {
+        Duration quietTime,
+        ReplicaSettings replication) {
 
     /** The queue that keeps unroutable messages as dead letters. */
     public static final String UNROUTABLE = "unroutable";
@@ -53,6 +55,36 @@ public record QueueEngineSettings(
         atLeast("maxFanOut", maxFanOut, 1);
         atLeast("cacheBytes", cacheBytes, 0);
         atLeast("maxDeadLetters", maxDeadLetters, 1);
+    }
+
+    /** Creates settings that replicate no queue by default. */
+    public QueueEngineSettings(
+            QueueSettings queue,
+            Duration maxBackoff,
+            long maxBytes,
+            int maxQueues,
+            boolean autoCreate,
+            int prefetch,
+            int maxFanOut,
+            NoMatch noMatch,
+            long cacheBytes,
+            int maxDeadLetters,
+            Duration groupTime,
+            Duration quietTime) {
+        this(
+                queue,
+                maxBackoff,
+                maxBytes,
+                maxQueues,
+                autoCreate,
+                prefetch,
+                maxFanOut,
+                noMatch,
+                cacheBytes,
+                maxDeadLetters,
+                groupTime,
+                quietTime,
+                ReplicaSettings.PRESET);
     }
 
     /** Returns the settings of a node without configuration. */

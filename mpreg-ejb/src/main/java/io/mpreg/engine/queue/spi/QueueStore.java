@@ -152,6 +152,33 @@ public interface QueueStore extends AutoCloseable {
     /** Removes notes in the given order, and returns when that has the durability. */
     default void removeNotes(List<Long> refs, Durability level) {}
 
+    /** Returns false while another node may have taken over the store's queues. */
+    default boolean mayDeliver() {
+        return true;
+    }
+
+    /**
+     * Returns the nodes that store the queues, this one first; empty if they are not replicated.
+     */
+    default List<String> replicas() {
+        return List.of();
+    }
+
+    /**
+     * Stores messages so that all of them survive or none, without waiting. Only a replicated store
+     * needs to be atomic here.
+     */
+    default void putTogether(
+            List<StoredMessage> messages, Durability level, List<? extends Progress> progress) {
+        for (int i = 0; i < messages.size(); i++) {
+            try {
+                put(messages.get(i), level, progress.get(i));
+            } catch (MpregException e) {
+                progress.get(i).failed(e);
+            }
+        }
+    }
+
     /** Performs pending writes on the caller's thread if that is faster than waiting. */
     void drive();
 
@@ -180,6 +207,9 @@ public interface QueueStore extends AutoCloseable {
 
         /** Reports that the write has reached at least the requested durability. */
         void reached(long ref, Durability level);
+
+        /** Reports that a {@linkplain SendOrigin#repeat repeated} message was stored before. */
+        default void storedBefore() {}
 
         /** Reports a failure; the write may or may not survive. */
         void failed(MpregException reason);

@@ -9,11 +9,17 @@ import java.util.Optional;
  *
  * @param replaced the redriven dead letter, which counts as finished once this message is stored
  */
-public record StoredMessage(StoredHead head, MessageContent content, Optional<Replaced> replaced) {
+public record StoredMessage(
+        StoredHead head, MessageContent content, Optional<Replaced> replaced, SendOrigin origin) {
     public StoredMessage {
         Objects.requireNonNull(head, "head");
         Objects.requireNonNull(content, "content");
         Objects.requireNonNull(replaced, "replaced");
+    }
+
+    /** Creates a message that this node sends for the first time. */
+    public StoredMessage(StoredHead head, MessageContent content, Optional<Replaced> replaced) {
+        this(head, content, replaced, SendOrigin.HERE);
     }
 
     /** Creates a message that replaces no dead letter. */
@@ -23,7 +29,12 @@ public record StoredMessage(StoredHead head, MessageContent content, Optional<Re
 
     /** Returns this message with addressees. */
     public StoredMessage to(List<Addressee> who) {
-        return new StoredMessage(head.to(who), content, replaced);
+        return new StoredMessage(head.to(who), content, replaced, origin);
+    }
+
+    /** Returns this message with an origin, by which a replicated queue recognises a repeat. */
+    public StoredMessage from(SendOrigin sender) {
+        return new StoredMessage(head, content, replaced, sender);
     }
 
     /**

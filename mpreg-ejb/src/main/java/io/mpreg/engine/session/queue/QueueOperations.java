@@ -85,7 +85,8 @@ public final class QueueOperations {
                 flag(fields, "deadLetter"),
                 fields.choice("durability", Durability.class),
                 flag(fields, "singleActive"),
-                fields.millis("delayMs"));
+                fields.millis("delayMs"),
+                whole(fields, "replicas", 1));
     }
 
     private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -94,21 +95,27 @@ public final class QueueOperations {
 
     private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
         QueueSpec spec = spec(fields);
-        if (of(session).create(spec)) {
-            answer.ok("created", true);
-            return;
-        }
+        boolean created = of(session).create(spec);
+        Optional<QueueSettings> existing =
+                created ? Optional.empty() : of(session).info(spec.name()).map(QueueInfo::settings);
         Map<String, Object> differs = new LinkedHashMap<>();
-        of(session)
-                .info(spec.name())
-                .map(info -> spec.differences(info.settings()))
+        existing.map(spec::differences)
                 .orElse(Map.of())
                 .forEach((name, one) -> differ(differs, name, one));
-        if (differs.isEmpty()) {
-            answer.ok("created", false);
-        } else {
-            answer.ok("created", false, "differs", differs);
+        List<Object> reply = new ArrayList<>(List.of("created", created));
+        if (!differs.isEmpty()) {
+            reply.addAll(List.of("differs", differs));
         }
+        // A node of version 0.1 ignores the field, which a client can tell by its absence here.
+        spec.replicas()
+                .ifPresent(
+                        asked ->
+                                reply.addAll(
+                                        List.of(
+                                                "replicas",
+                                                existing.map(QueueSettings::replicas)
+                                                        .orElse(asked))));
+        answer.ok(reply.toArray());
     }
 
     /*
@@ -149,26 +156,48 @@ public final class QueueOperations {
                         .info(name)
                         .orElseThrow(() -> MpregRequestException.notFound("queue", name));
         answer.ok(
-                "queue", info.name(),
-                "config", settings(info.settings()),
-                "stats", stats(info.stats()),
-                "paused", info.paused());
+                "queue",
+                info.name(),
+                "config",
+                settings(info.settings()),
+                "stats",
+                stats(info.stats()),
+                "paused",
+                info.paused(),
+                "leader",
+                info.leader().orElse(null),
+                "replicas",
+                info.replicas());
     }
 
     private static Map<String, Object> settings(QueueSettings settings) {
         return WireValues.object(
-                "type", settings.type(),
-                "maxDepth", settings.maxDepth(),
-                "maxRetries", settings.maxRetries(),
-                "ackTimeoutMs", WireValues.millis(settings.ackTimeout()),
-                "ttlMs", settings.timeToLive().map(WireValues::millis).orElse(null),
-                "backoffMs", WireValues.millis(settings.backoff()),
-                "dedupe", settings.dedupe(),
-                "dedupeWindowMs", WireValues.millis(settings.dedupeWindow()),
-                "deadLetter", settings.deadLetter(),
-                "durability", settings.durability(),
-                "singleActive", settings.singleActive(),
-                "delayMs", WireValues.millis(settings.delay()));
+                "type",
+                settings.type(),
+                "maxDepth",
+                settings.maxDepth(),
+                "maxRetries",
+                settings.maxRetries(),
+                "ackTimeoutMs",
+                WireValues.millis(settings.ackTimeout()),
+                "ttlMs",
+                settings.timeToLive().map(WireValues::millis).orElse(null),
+                "backoffMs",
+                WireValues.millis(settings.backoff()),
+                "dedupe",
+                settings.dedupe(),
+                "dedupeWindowMs",
+                WireValues.millis(settings.dedupeWindow()),
+                "deadLetter",
+                settings.deadLetter(),
+                "durability",
+                settings.durability(),
+                "singleActive",
+                settings.singleActive(),
+                "delayMs",
+                WireValues.millis(settings.delay()),
+                "replicas",
+                settings.replicas());
     }
 
     private static Map<String, Object> stats(QueueStats stats) {

@@ -1,0 +1,47 @@
+package io.mpreg.engine.queue.spi;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The settings of replicated queues.
+ *
+ * @param defaults the replicas of new queues; the first matching rule counts
+ * @param replaceAfter the silence after which a replica moves to another node; zero for never
+ */
+public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
+    /** The settings of a node without configuration. */
+    public static final ReplicaSettings PRESET =
+            new ReplicaSettings(List.of(), Duration.ofMinutes(10));
+
+    public ReplicaSettings {
+        defaults = List.copyOf(defaults);
+    }
+
+    /** The number of replicas for the queues whose names match a pattern. */
+    public record Rule(TopicPattern pattern, int replicas) {
+        public Rule {
+            check(replicas);
+        }
+    }
+
+    /** Returns a number of replicas if it is valid. */
+    public static int check(int replicas) {
+        if (replicas < 1 || replicas > 7 || replicas % 2 == 0) {
+            throw MpregRequestException.field(
+                    "replicas", "it must be 1, 3, 5 or 7, was " + replicas);
+        }
+        return replicas;
+    }
+
+    /** Returns the default number of replicas of a queue. */
+    public int replicas(String queue) {
+        return defaults.stream()
+                .filter(rule -> rule.pattern.matchesName(queue))
+                .mapToInt(Rule::replicas)
+                .findFirst()
+                .orElse(1);
+    }
+}
