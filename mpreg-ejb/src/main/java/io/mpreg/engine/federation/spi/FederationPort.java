@@ -1,0 +1,41 @@
+package io.mpreg.engine.federation.spi;
+
+import io.mpreg.api.federation.FederationRule;
+import io.mpreg.api.federation.FederationStatus;
+import io.mpreg.engine.transport.spi.Channel;
+import java.util.List;
+
+/**
+ * A node's federation, as sockets and operations see it. The callers check permissions.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public interface FederationPort {
+
+    /** Lets this node dial and accept links whenever it is the active gateway. */
+    void start(LinkDialler dialler);
+
+    /**
+     * Takes a socket that another cluster has opened. The handshake may refuse and close it.
+     *
+     * @param principal the user that the container has authenticated; empty on an open node
+     */
+    LinkListener accept(Channel channel, String principal);
+
+    /** Returns the state without blocking. Another node's counts may be a heartbeat old. */
+    FederationStatus status();
+
+    /** Returns the cluster's rules in the order in which they apply. */
+    List<FederationRule> rules();
+
+    /**
+     * Adds or replaces a rule on all nodes, and waits until it is stored.
+     *
+     * @throws io.mpreg.api.MpregRequestException if it is invalid, could circle, or has the id of a
+     *     configured rule
+     */
+    void put(FederationRule rule);
+
+    /** Removes a rule that {@link #put} has added; returns false if there is none. May block. */
+    boolean remove(String id);
+}

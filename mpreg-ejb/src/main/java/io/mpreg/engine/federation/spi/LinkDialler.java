@@ -1,0 +1,23 @@
+package io.mpreg.engine.federation.spi;
+
+import io.mpreg.engine.transport.spi.Channel;
+import java.net.URI;
+import java.util.concurrent.CompletionStage;
+
+/** The port that opens sockets to other clusters. */
+@FunctionalInterface
+public interface LinkDialler {
+
+    /**
+     * Opens a socket without blocking. The stage must complete. After a failure the gateway dials
+     * the cluster's next URL.
+     *
+     * @param listener receives the frames and the end of the socket that the stage yields
+     */
+    CompletionStage<Channel> dial(String cluster, URI url, LinkListener listener);
+
+    /** Returns the state of a link's breaker: {@code CLOSED}, {@code OPEN} or {@code HALF_OPEN}. */
+    default String breaker(String cluster) {
+        return "CLOSED";
+    }
+}
