@@ -12,6 +12,7 @@
   <packaging>pom</packaging>
   <name>MPREG :: Integration</name>
   <modules>
+    <module>history</module>
     <module>sample</module>
     <module>orders</module>
     <module>test</module>

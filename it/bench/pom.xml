@@ -26,6 +26,11 @@
       <artifactId>mpreg-ejb</artifactId>
       <type>ejb</type>
     </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-history</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The databases of the order desk, and the servlet that measures transactions -->
     <dependency>
       <groupId>com.h2database</groupId>
