@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.queue.QueueEngine;
@@ -178,6 +179,10 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     public CacheEngine cache() {
         return systems.cache();
+    }
+
+    public Metrics metrics() {
+        return systems.metrics();
     }
 
     public NodeMonitor monitor() {

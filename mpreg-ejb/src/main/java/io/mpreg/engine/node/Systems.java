@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.DurableStore;
@@ -45,6 +46,7 @@ final class Systems implements AutoCloseable {
     private final Gate gate;
     private final MemoryBudget memory;
     private final NodeMonitor monitor;
+    private final Metrics metrics;
     private final Optional<Cluster> cluster;
     private final UnifiedRouter router;
     private final PolicyBook policies;
@@ -73,6 +75,7 @@ final class Systems implements AutoCloseable {
             Optional<Group> group) {
         this.info = info;
         this.platform = platform;
+        metrics = new Metrics(platform.clock());
         ulids = new UlidSource(platform.clock(), () -> ThreadLocalRandom.current().nextLong());
         gate = new Gate(settings.gate(), platform.clock());
         memory = new MemoryBudget(settings.memory(), platform.workers());
@@ -230,6 +233,10 @@ final class Systems implements AutoCloseable {
 
     MemoryBudget memory() {
         return memory;
+    }
+
+    Metrics metrics() {
+        return metrics;
     }
 
     NodeMonitor monitor() {

@@ -1,0 +1,89 @@
+package io.mpreg.engine.metric;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The exported metrics. A constant's name gives the metric's name and unit. */
+@SuppressWarnings("ImmutableEnumChecker") // the labels are an immutable list
+public enum Metric {
+    QUEUE_MESSAGES(Type.GAUGE, "Messages in a queue", "queue", "state"),
+    QUEUE_OLDEST_SECONDS(Type.GAUGE, "Age of the oldest ready message", "queue"),
+    QUEUE_CONSUMERS(Type.GAUGE, "Consumers of a queue", "queue"),
+    QUEUE_SENT(Type.COUNTER, "Messages accepted by a queue", "queue"),
+    QUEUE_ACKNOWLEDGED(Type.COUNTER, "Deliveries acknowledged", "queue"),
+    QUEUE_REDELIVERED(Type.COUNTER, "Deliveries returned for redelivery", "queue"),
+    QUEUE_DEAD(Type.COUNTER, "Messages that became dead letters", "queue"),
+    QUEUE_EXPIRED(Type.COUNTER, "Messages that expired", "queue"),
+    QUEUE_WORK_SECONDS(Type.HISTOGRAM, "Time from delivery to acknowledgement", "queue"),
+    TOPIC_PUBLISHED(Type.COUNTER, "Messages published", "pattern"),
+    TOPIC_DELIVERED(Type.COUNTER, "Messages delivered to subscribers", "pattern"),
+    TOPIC_DROPPED(Type.COUNTER, "Messages that a subscriber did not get", "pattern", "reason"),
+    TOPIC_SUBSCRIPTIONS(Type.GAUGE, "Subscriptions"),
+    RPC_CALLS(Type.COUNTER, "Finished calls, at the node of the caller", "function", "outcome"),
+    RPC_SECONDS(Type.HISTOGRAM, "Running time of calls", "function", "outcome"),
+    CACHE_REQUESTS(Type.COUNTER, "Reads of a region", "region", "result"),
+    CACHE_ENTRIES(Type.GAUGE, "Entries in a region", "region"),
+    CACHE_BYTES(Type.GAUGE, "Size of the values in a region", "region"),
+    CACHE_INVALIDATED(Type.COUNTER, "Entries invalidated", "region"),
+    CONNECTIONS(Type.GAUGE, "Open connections", "kind"),
+    CONNECTION_BYTES(Type.COUNTER, "Traffic of connections", "kind", "direction"),
+    JOURNAL_FORCE_SECONDS(Type.HISTOGRAM, "Time to force the journal to disk"),
+    JOURNAL_BYTES(Type.GAUGE, "Size of the journal on disk"),
+    MEMORY_BYTES(Type.GAUGE, "Used part of the memory budget", "use"),
+    MEMORY_LIMIT_BYTES(Type.GAUGE, "Size of the memory budget"),
+    CLUSTER_MEMBERS(Type.GAUGE, "Members that this node sees", "state"),
+    LINK_UP(Type.GAUGE, "1 while the link to another cluster is up", "cluster"),
+    LINK_SECONDS(Type.HISTOGRAM, "Round trip of the link to another cluster", "cluster"),
+    TRANSACTIONS_UNDECIDED(Type.GAUGE, "Prepared transactions that wait for an operator"),
+    DENIED(Type.COUNTER, "Requests and connections denied", "action"),
+    ALERTS(Type.GAUGE, "Active alerts", "severity"),
+    OPERATIONS(Type.COUNTER, "Operations of a system", "system", "outcome"),
+    NODE_INFO(Type.GAUGE, "Always 1", "node", "cluster", "version");
+
+    /** The kinds of metrics. */
+    public enum Type {
+        GAUGE,
+        COUNTER,
+        HISTOGRAM
+    }
+
+    private final Type type;
+    private final String help;
+    private final List<String> labels;
+    private final String stem = "mpreg_" + name().toLowerCase(Locale.ROOT);
+
+    Metric(Type type, String help, String... labels) {
+        this.type = type;
+        this.help = help;
+        this.labels = List.of(labels);
+    }
+
+    public Type type() {
+        return type;
+    }
+
+    public String help() {
+        return help;
+    }
+
+    /** Returns the names of the labels. Only the first can have many values. */
+    public List<String> labels() {
+        return labels;
+    }
+
+    /** Returns a name such as {@code mpreg_queue_sent_total}. */
+    public String prometheusName() {
+        return type == Type.COUNTER ? stem + "_total" : stem;
+    }
+
+    /** Returns a name such as {@code mpreg.queue.sent.total}. */
+    public String dottedName() {
+        return prometheusName().replace('_', '.');
+    }
+
+    /** Returns {@code seconds}, {@code bytes}, or an empty string for a count. */
+    public String unit() {
+        return Stream.of("seconds", "bytes").filter(stem::endsWith).findFirst().orElse("");
+    }
+}

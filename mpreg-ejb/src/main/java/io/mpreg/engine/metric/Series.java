@@ -1,0 +1,25 @@
+package io.mpreg.engine.metric;
+
+import io.mpreg.engine.time.DurationHistogram;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The value of a metric for one combination of labels.
+ *
+ * @param labels the values for {@link Metric#labels}; an empty one stands for an absent label
+ * @param value the number; for a histogram, its count
+ * @param durations present for a histogram
+ */
+public record Series(List<String> labels, double value, Optional<DurationHistogram> durations) {
+    Series plus(Series other) {
+        return new Series(
+                labels,
+                value + other.value,
+                durations.flatMap(own -> other.durations.map(own::plus)));
+    }
+
+    Series max(Series other) {
+        return value >= other.value ? this : other;
+    }
+}
