@@ -1,5 +1,7 @@
 package io.mpreg.api;
 
+import io.mpreg.api.monitor.TraceContext;
+import io.mpreg.api.spi.TraceScope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,7 +50,7 @@ public final class Correlation {
 
     /** Runs an action under a correlation id. */
     public static void run(String correlationId, Runnable action) {
-        Object before = enter(Objects.requireNonNull(correlationId, "correlationId"));
+        Object before = enter(inCurrentTrace(correlationId));
         try {
             action.run();
         } finally {
@@ -58,7 +60,7 @@ public final class Correlation {
 
     /** Runs an action under a correlation id, and returns its result. */
     public static <T> T call(String correlationId, Supplier<T> action) {
-        Object before = enter(Objects.requireNonNull(correlationId, "correlationId"));
+        Object before = enter(inCurrentTrace(correlationId));
         try {
             return action.get();
         } finally {
@@ -78,7 +80,23 @@ public final class Correlation {
         @Nullable Object[] current = CURRENT.get();
         Object before = current[0];
         current[0] = correlationId;
-        return before;
+        return correlationId instanceof TraceScope scope ? scope.activate(before) : before;
+    }
+
+    /**
+     * Returns the thread's correlation id and trace context, for {@link #enter} on another thread.
+     *
+     * @since 0.2
+     */
+    public static @Nullable Object capture() {
+        return CURRENT.get()[0];
+    }
+
+    private static @Nullable Object inCurrentTrace(String correlationId) {
+        Objects.requireNonNull(correlationId, "correlationId");
+        return capture() instanceof TraceScope scope
+                ? TraceScope.of(correlationId, TraceScope.current(scope))
+                : correlationId;
     }
 
     /**
@@ -96,12 +114,24 @@ public final class Correlation {
 
     /** Restores the value that {@link #enter} returned. */
     public static void leave(@Nullable Object before) {
-        CURRENT.get()[0] = before;
+        CURRENT.get()[0] = TraceScope.deactivate(before);
     }
 
-    /** Returns the headers with the thread's correlation id added, unless they already have one. */
+    /**
+     * Returns the headers with the thread's correlation id and trace context added, unless they
+     * have their own.
+     */
     public static Headers onto(Headers headers) {
         Object id = CURRENT.get()[0];
+        TraceContext trace = TraceScope.current(id);
+        return withId(
+                trace == null || headers.values().containsKey(Headers.TRACE_PARENT)
+                        ? headers
+                        : trace.onto(headers),
+                id);
+    }
+
+    private static Headers withId(Headers headers, @Nullable Object id) {
         if (id == null || headers.values().containsKey(Headers.CORRELATION_ID)) {
             return headers;
         }

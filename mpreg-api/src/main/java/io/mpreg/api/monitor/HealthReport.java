@@ -14,6 +14,7 @@ import java.util.Map;
  * @param counts the number of systems in each status, six in total
  * @param shortages readable descriptions of scarce resources, such as memory; with a shortage the
  *     node is at best {@link HealthStatus#DEGRADED}
+ * @param reasons a sentence for each cause that lowers the status of the node or of a system
  * @since 0.1
  */
 public record HealthReport(
@@ -21,10 +22,22 @@ public record HealthReport(
         double score,
         Map<MpregSystem, SystemHealth> systems,
         Map<HealthStatus, Integer> counts,
-        List<String> shortages) {
+        List<String> shortages,
+        List<String> reasons) {
 
     public HealthReport {
         shortages = List.copyOf(shortages);
+        reasons = List.copyOf(reasons);
+    }
+
+    /** Creates a report whose only reasons are its shortages. */
+    public HealthReport(
+            HealthStatus status,
+            double score,
+            Map<MpregSystem, SystemHealth> systems,
+            Map<HealthStatus, Integer> counts,
+            List<String> shortages) {
+        this(status, score, systems, counts, shortages, shortages);
     }
 
     /** Creates a report without shortages. */

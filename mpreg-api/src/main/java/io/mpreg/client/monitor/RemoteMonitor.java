@@ -2,19 +2,29 @@ package io.mpreg.client.monitor;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.monitor.ActiveOperation;
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.monitor.ClusterAnswer;
+import io.mpreg.api.monitor.EventPage;
+import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.api.monitor.HealthReport;
-import io.mpreg.api.monitor.HealthStatus;
+import io.mpreg.api.monitor.MemberFigures;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.monitor.RecentRequest;
+import io.mpreg.api.monitor.SystemPair;
+import io.mpreg.api.monitor.TimelineKey;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
-import java.util.EnumMap;
+import io.mpreg.wire.monitor.MonitorForms;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The monitor over a connection, and the router's explanations. */
 public final class RemoteMonitor implements MonitorClient {
@@ -29,75 +39,81 @@ public final class RemoteMonitor implements MonitorClient {
         return ClientFailures.await(connection.request(request));
     }
 
-    private List<MonitorEvent> timeline(String by, String id) {
-        return ask(Request.op("monitor.timeline").with(by, id)).objects("events").stream()
-                .map(RemoteMonitor::event)
-                .toList();
+    private <T> ClusterAnswer<T> ask(Request request, String list, Function<Fields, T> form) {
+        Fields reply = ask(request);
+        return new ClusterAnswer<>(
+                reply.objects(list).stream().map(form).toList(), reply.texts("unanswered"));
     }
 
-    private static MonitorEvent event(Fields frame) {
-        return new MonitorEvent(
-                frame.text("trackingId", ""),
-                frame.text("correlationId", ""),
-                frame.text("type"),
-                frame.choice("system", MpregSystem.class, MpregSystem.TRANSPORT),
-                frame.choice("target", MpregSystem.class),
-                frame.optionalText("topic"),
-                frame.text("node", ""),
-                frame.text("cluster", ""),
-                frame.instant("timestamp"),
-                frame.has("latencyNs")
-                        ? frame.number("latencyNs") / 1_000_000
-                        : frame.number("latencyMs"),
-                frame.flag("success"),
-                frame.object("details").texts());
+    @Override
+    public ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {
+        return ask(
+                Request.op("monitor.timeline").with(key.field(), id),
+                "events",
+                MonitorForms::event);
     }
 
     @Override
     public List<MonitorEvent> timelineOfCorrelation(String correlationId) {
-        return timeline("correlationId", correlationId);
+        return timeline(TimelineKey.CORRELATION, correlationId).items();
     }
 
     @Override
     public List<MonitorEvent> timelineOf(String trackingId) {
-        return timeline("trackingId", trackingId);
+        return timeline(TimelineKey.TRACKING, trackingId).items();
     }
 
     @Override
     public List<MonitorEvent> timelineOfMessage(Ulid messageId) {
-        return timeline("messageId", messageId.toString());
+        return timeline(TimelineKey.MESSAGE, messageId.toString()).items();
     }
 
     @Override
     public HealthReport health() {
-        Fields reply = ask(Request.op("monitor.health"));
-        Map<MpregSystem, HealthReport.SystemHealth> systems = new EnumMap<>(MpregSystem.class);
-        Fields all = reply.object("systems");
-        for (MpregSystem system : MpregSystem.values()) {
-            if (all.has(system.label())) {
-                systems.put(system, system(all.object(system.label())));
-            }
-        }
-        Map<HealthStatus, Integer> counts = new EnumMap<>(HealthStatus.class);
-        Fields counted = reply.object("counts");
-        for (HealthStatus status : HealthStatus.values()) {
-            counts.put(status, counted.integer(status.name()));
-        }
-        return new HealthReport(
-                status(reply), reply.number("score"), systems, counts, reply.texts("shortages"));
+        return MonitorForms.health(ask(Request.op("monitor.health")));
     }
 
-    private static HealthStatus status(Fields frame) {
-        return frame.choice("status", HealthStatus.class, HealthStatus.UNAVAILABLE);
+    @Override
+    public EventPage search(EventQuery query) {
+        Fields reply = ask(Request.op("monitor.search").all(MonitorForms.of(query)));
+        return new EventPage(
+                reply.objects("events").stream().map(MonitorForms::event).toList(),
+                reply.optionalText("cursor"),
+                reply.texts("unanswered"));
     }
 
-    private static HealthReport.SystemHealth system(Fields frame) {
-        return new HealthReport.SystemHealth(
-                status(frame),
-                frame.number("score"),
-                frame.whole("operations"),
-                frame.number("errorRate"),
-                frame.number("p95Ms"));
+    @Override
+    public ClusterAnswer<SystemPair> pairs() {
+        return ask(Request.op("monitor.pairs"), "pairs", MonitorForms::pair);
+    }
+
+    @Override
+    public ClusterAnswer<ActiveOperation> active(Optional<MpregSystem> system, int limit) {
+        return ask(
+                Request.op("monitor.active").with("system", system).with("limit", limit),
+                "operations",
+                MonitorForms::operation);
+    }
+
+    @Override
+    public ClusterAnswer<Alert> alerts() {
+        return ask(Request.op("monitor.alerts"), "alerts", MonitorForms::alert);
+    }
+
+    @Override
+    public ClusterAnswer<MemberFigures> members() {
+        return ask(Request.op("monitor.members"), "members", MonitorForms::member);
+    }
+
+    @Override
+    public List<RecentRequest> requests(Optional<String> session, int limit) {
+        return ask(
+                        Request.op("transport.requests")
+                                .with("session", session)
+                                .with("limit", limit),
+                        "requests",
+                        MonitorForms::request)
+                .items();
     }
 
     @Override

@@ -1,0 +1,96 @@
+package io.mpreg.api.monitor;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.spi.TraceScope;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A W3C trace context. While a listener, consumer or function runs, its thread has the context of
+ * the message or call, and everything sent on that thread inherits it. With OpenTelemetry on the
+ * class path, the current span is inherited too.
+ *
+ * <pre>{@code
+ * new TraceContext(request.getHeader("traceparent"), "").run(() -> mpreg.rpc().execute(calls));
+ * }</pre>
+ *
+ * @param traceparent the value of the header {@code traceparent}
+ * @param tracestate the value of the header {@code tracestate}; empty if there is none. One of more
+ *     than 512 characters is dropped
+ * @since 0.2
+ */
+public record TraceContext(String traceparent, String tracestate) {
+
+    /** The header with the vendors' part of a context. */
+    public static final String TRACE_STATE = "tracestate";
+
+    private static final int MAX_STATE = 512;
+    private static final Pattern FORM =
+            Pattern.compile(
+                    "(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]{1,200})?");
+
+    /**
+     * Validates a context.
+     *
+     * @throws MpregRequestException if {@code traceparent} is malformed
+     */
+    public TraceContext {
+        traceparent = normalized(traceparent);
+        if (!FORM.matcher(traceparent).matches()) {
+            throw MpregRequestException.field(
+                    Headers.TRACE_PARENT,
+                    "it must be 00-<32 hex digits>-<16 hex digits>-<2 hex digits>, with ids that are not zero");
+        }
+        tracestate = tracestate.length() > MAX_STATE ? "" : tracestate;
+    }
+
+    private static String normalized(String traceparent) {
+        return traceparent.strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the context in headers or fields; empty if it is absent or malformed. */
+    public static Optional<TraceContext> in(Map<?, ?> headers) {
+        return headers.get(Headers.TRACE_PARENT) instanceof String parent
+                        && FORM.matcher(normalized(parent)).matches()
+                ? Optional.of(
+                        new TraceContext(
+                                parent,
+                                headers.get(TRACE_STATE) instanceof String state ? state : ""))
+                : Optional.empty();
+    }
+
+    /** Returns the context of the calling thread, if it has one. */
+    public static Optional<TraceContext> current() {
+        return Optional.ofNullable(TraceScope.current(Correlation.capture()));
+    }
+
+    /** Runs an action in this context. */
+    public void run(Runnable action) {
+        Object before = Correlation.enter(TraceScope.of(Correlation.capture(), this));
+        try {
+            action.run();
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    /** Returns this context as headers or fields. */
+    public Map<String, String> fields() {
+        return tracestate.isEmpty()
+                ? Map.of(Headers.TRACE_PARENT, traceparent)
+                : Map.of(Headers.TRACE_PARENT, traceparent, TRACE_STATE, tracestate);
+    }
+
+    /** Returns the headers with this context in place of their own. */
+    public Headers onto(Headers headers) {
+        Map<String, String> all = new HashMap<>(headers.values());
+        all.remove(TRACE_STATE);
+        all.putAll(fields());
+        return new Headers(all);
+    }
+}
