@@ -40,6 +40,7 @@
     <!-- Bundled in the EAR; each has its line in docs/design-decisions.md -->
     <caffeine.version>3.2.4</caffeine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jgrapht.version>1.5.3</jgrapht.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <microraft.version>0.9</microraft.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -159,6 +160,18 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jgrapht</groupId>
+        <artifactId>jgrapht-core</artifactId>
+        <version>${jgrapht.version}</version>
+        <exclusions>
+          <!-- Arbitrary precision, which no shortest path needs. -->
+          <exclusion>
+            <groupId>org.apfloat</groupId>
+            <artifactId>apfloat</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jgroups</groupId>

@@ -48,6 +48,7 @@ class ArchitectureTest {
                             "io.mpreg.wire..",
                             "io.mpreg.concurrent..",
                             "org.jspecify..",
+                            "org.jgrapht..",
                             "com.github.benmanes.caffeine..",
                             "org.HdrHistogram..");
 

@@ -1,6 +1,7 @@
 package io.mpreg.api;
 
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
@@ -87,6 +88,11 @@ public interface MpregClient {
      */
     default Explanation explain(String topic, Guarantee guarantee) {
         throw new UnsupportedOperationException("this client explains publications only");
+    }
+
+    /** Returns the client for the links and rules between this cluster and others. */
+    default FederationClient federation() {
+        throw new UnsupportedOperationException("this client has no access to federation");
     }
 
     /** Returns the client that reads and changes the node's routing policies. */

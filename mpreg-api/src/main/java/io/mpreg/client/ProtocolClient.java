@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
@@ -27,6 +28,7 @@ import io.mpreg.client.queue.QueueFrames;
 import io.mpreg.client.queue.RemoteQueues;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
+import io.mpreg.client.route.RemoteFederation;
 import io.mpreg.client.route.RemoteRouting;
 import io.mpreg.client.rpc.RemoteProviders;
 import io.mpreg.client.rpc.RemoteRpc;
@@ -161,6 +163,11 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public Explanation explain(String topic, Guarantee guarantee) {
         return monitor.explain(topic, Map.of("guarantee", guarantee.name()));
+    }
+
+    @Override
+    public FederationClient federation() {
+        return new RemoteFederation(connection);
     }
 
     @Override

@@ -93,7 +93,7 @@ public record RemoteRouting(Connection connection) implements RoutingClient {
     /*
      * Skips constants that only a later version knows.
      */
-    private static <E extends Enum<E>> Set<E> constants(List<String> names, Class<E> type) {
+    static <E extends Enum<E>> Set<E> constants(List<String> names, Class<E> type) {
         Set<E> found = EnumSet.noneOf(type);
         for (E constant : type.getEnumConstants()) {
             if (names.contains(constant.name())) {

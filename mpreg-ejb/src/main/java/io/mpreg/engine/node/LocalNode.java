@@ -10,6 +10,7 @@ import io.mpreg.api.spi.MpregNode;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -155,6 +156,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /** Returns the cluster; empty for a node that is configured to be alone. */
     public Optional<Cluster> cluster() {
         return systems.cluster();
+    }
+
+    /** Returns the federation; empty unless it is configured. */
+    public Optional<FederationPort> federation() {
+        return systems.federation();
     }
 
     public Gate gate() {

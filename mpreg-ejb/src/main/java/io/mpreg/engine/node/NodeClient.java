@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
@@ -14,6 +15,7 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.cache.CacheClients;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.federation.spi.LocalFederation;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -140,6 +142,11 @@ final class NodeClient implements SessionClient {
             permissions.authorize(Action.SUBSCRIBE, topic);
         }
         return systems.router().explain(TopicName.of(topic), kind, guarantee);
+    }
+
+    @Override
+    public FederationClient federation() {
+        return new LocalFederation(node().cluster(), systems.federation(), permissions);
     }
 
     @Override

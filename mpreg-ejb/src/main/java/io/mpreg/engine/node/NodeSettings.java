@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
@@ -12,6 +13,7 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * All settings of a node.
@@ -29,6 +31,7 @@ import java.util.Objects;
  * @param monitor the recording of events
  * @param session the limits of connections
  * @param cluster the settings of gossip and links
+ * @param federation the links and rules to other clusters; empty for an isolated cluster
  */
 public record NodeSettings(
         NodeIdentity identity,
@@ -43,7 +46,8 @@ public record NodeSettings(
         CacheSettings cache,
         MonitorSettings monitor,
         SessionSettings session,
-        ClusterSettings cluster) {
+        ClusterSettings cluster,
+        Optional<FederationSettings> federation) {
 
     public NodeSettings {
         Objects.requireNonNull(identity, "identity");
@@ -58,6 +62,57 @@ public record NodeSettings(
         Objects.requireNonNull(monitor, "monitor");
         Objects.requireNonNull(session, "session");
         Objects.requireNonNull(cluster, "cluster");
+    }
+
+    /** Creates the settings of a node without federation. */
+    public NodeSettings(
+            NodeIdentity identity,
+            Path data,
+            long memory,
+            GateSettings gate,
+            RouterSettings router,
+            RpcSettings rpc,
+            PubSubSettings pubSub,
+            QueueEngineSettings queue,
+            JournalSettings journal,
+            CacheSettings cache,
+            MonitorSettings monitor,
+            SessionSettings session,
+            ClusterSettings cluster) {
+        this(
+                identity,
+                data,
+                memory,
+                gate,
+                router,
+                rpc,
+                pubSub,
+                queue,
+                journal,
+                cache,
+                monitor,
+                session,
+                cluster,
+                Optional.empty());
+    }
+
+    /** Returns a copy with federation. */
+    public NodeSettings federated(FederationSettings with) {
+        return new NodeSettings(
+                identity,
+                data,
+                memory,
+                gate,
+                router,
+                rpc,
+                pubSub,
+                queue,
+                journal,
+                cache,
+                monitor,
+                session,
+                cluster,
+                Optional.of(with));
     }
 
     /** Two fifths of the heap. */

@@ -6,6 +6,7 @@ import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -241,6 +242,10 @@ final class Systems implements AutoCloseable {
 
     NodeMonitor monitor() {
         return monitor;
+    }
+
+    Optional<FederationPort> federation() {
+        return Optional.empty();
     }
 
     Optional<Cluster> cluster() {

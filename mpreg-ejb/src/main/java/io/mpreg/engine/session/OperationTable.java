@@ -2,6 +2,7 @@ package io.mpreg.engine.session;
 
 import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.ClusterOperations;
+import io.mpreg.engine.session.admin.FederationOperations;
 import io.mpreg.engine.session.admin.MonitorOperations;
 import io.mpreg.engine.session.admin.RouteOperations;
 import io.mpreg.engine.session.admin.SecurityOperations;
@@ -68,6 +69,8 @@ final class OperationTable {
         RouteOperations.operations(all.on(SessionHandlers::session));
         MonitorOperations.operations(all.on(SessionHandlers::session));
         ClusterOperations.operations(all.on(SessionHandlers::session));
+        FederationOperations.operations(
+                all.on(handlers -> handlers.session().client().federation()));
         BreakerOperations.operations(all.on(SessionHandlers::session));
         SecurityOperations.operations(all.on(SessionHandlers::session));
         return all;

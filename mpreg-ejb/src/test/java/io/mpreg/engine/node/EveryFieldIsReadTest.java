@@ -47,6 +47,8 @@ class EveryFieldIsReadTest {
                     Map.entry("operation", "'INCREMENT'"),
                     Map.entry("type", "'SET'"),
                     Map.entry("delivery", "'none'"),
+                    Map.entry("rule", "'strong'"),
+                    Map.entry("cluster", "'west'"),
                     Map.entry("policy", "'near'"),
                     Map.entry("session", "'none'"),
                     Map.entry("reservation", "'none'"),

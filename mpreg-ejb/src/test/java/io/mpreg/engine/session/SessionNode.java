@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
@@ -12,6 +13,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.federation.spi.LocalFederation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -197,6 +199,11 @@ public final class SessionNode implements AutoCloseable {
                                     caller, context.codec(), context.gate(), new Trampoline()));
             topics = exchange.client(context);
             queueing = queues.client(context);
+        }
+
+        @Override
+        public FederationClient federation() {
+            return new LocalFederation(node().cluster(), Optional.empty(), permissions());
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.monitor.MonitorClient;
@@ -90,6 +91,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     @Override
     public Explanation explain(String topic, Guarantee guarantee) {
         return node.client().explain(topic, guarantee);
+    }
+
+    @Override
+    public FederationClient federation() {
+        return new InjectedFederation(node);
     }
 
     @Override

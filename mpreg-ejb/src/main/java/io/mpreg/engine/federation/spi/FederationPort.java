@@ -1,5 +1,6 @@
 package io.mpreg.engine.federation.spi;
 
+import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.FederationStatus;
 import io.mpreg.engine.transport.spi.Channel;
@@ -38,4 +39,10 @@ public interface FederationPort {
 
     /** Removes a rule that {@link #put} has added; returns false if there is none. May block. */
     boolean remove(String id);
+
+    /** Returns the active gateway's graph and routes. May block. */
+    FederationPlan plan();
+
+    /** Ends the link to a neighbour and keeps it down, or lets it connect again. May block. */
+    void breaker(String cluster, boolean open);
 }

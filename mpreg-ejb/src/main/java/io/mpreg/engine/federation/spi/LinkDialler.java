@@ -20,4 +20,7 @@ public interface LinkDialler {
     default String breaker(String cluster) {
         return "CLOSED";
     }
+
+    /** Closes a link's breaker. */
+    default void reset(String cluster) {}
 }

@@ -34,9 +34,7 @@ public final class ClusterOperations {
 
     public static void operations(OperationRegistry<SessionCore> registry) {
         registry.blocking("cluster.members", ClusterOperations::members)
-                .blocking("cluster.catalog", ClusterOperations::catalog)
-                .nonBlocking("federation.status", ClusterOperations::federation)
-                .nonBlocking("federation.rules", (s, f, answer) -> answer.ok("rules", List.of()));
+                .blocking("cluster.catalog", ClusterOperations::catalog);
     }
 
     private static void members(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -148,9 +146,5 @@ public final class ClusterOperations {
                 node,
                 "cluster",
                 session.host().node().cluster());
-    }
-
-    private static void federation(SessionCore session, RequestFields fields, PendingReply answer) {
-        answer.ok("cluster", session.host().node().cluster(), "enabled", false, "links", List.of());
     }
 }

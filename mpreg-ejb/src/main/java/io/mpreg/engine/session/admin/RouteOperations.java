@@ -118,8 +118,7 @@ public final class RouteOperations {
         return fields.has(name) ? OptionalDouble.of(fields.decimal(name)) : OptionalDouble.empty();
     }
 
-    private static <E extends Enum<E>> Set<E> choices(
-            RequestFields fields, String name, Class<E> type) {
+    static <E extends Enum<E>> Set<E> choices(RequestFields fields, String name, Class<E> type) {
         Set<E> all = new LinkedHashSet<>();
         List<String> texts = fields.texts(name);
         for (int i = 0; i < texts.size(); i++) {

@@ -40,7 +40,9 @@ public final class OperationActions {
         put(table, Action.MONITOR, "queue.list rpc.list rpc.active rpc.analytics");
         put(table, Action.MONITOR, "route.explain route.stats route.policies");
         put(table, Action.MONITOR, "cluster.members cluster.catalog");
-        put(table, Action.MONITOR, "federation.status federation.rules");
+        put(table, Action.MONITOR, "federation.status federation.rules federation.plan");
+        put(table, Action.TRANSPORT, "federation.rule.put federation.rule.remove");
+        put(table, Action.TRANSPORT, "federation.breaker");
         put(table, Action.MONITOR, "transport.breakers session.list security.rules");
         put(table, Action.TRANSPORT, "transport.breaker session.end");
         put(table, Action.TRANSPORT, "route.policy.put route.policy.remove");
