@@ -3,6 +3,7 @@ package io.mpreg.engine.cache;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.cluster.FederatedInvalidation;
 import io.mpreg.engine.cache.cluster.PeerCluster;
@@ -36,6 +37,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -189,6 +191,13 @@ public final class CacheEngine implements AutoCloseable {
     private void subscribe(TopicPattern pattern, RouteReceiver receiver) {
         receivers.put(receiver, pattern);
         router.add(pattern, receiver);
+    }
+
+    /** Returns this node's statistics of each region, by name. */
+    public Map<String, CacheStats> regionStats() {
+        Map<String, CacheStats> all = new TreeMap<>();
+        core.regions().all().forEach(region -> all.put(region.name(), region.stats()));
+        return all;
     }
 
     /** Returns the names of the existing regions. */

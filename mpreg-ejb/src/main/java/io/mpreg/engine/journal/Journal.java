@@ -286,7 +286,11 @@ public final class Journal implements AutoCloseable {
     public JournalStatus status() {
         return log.status(
                 new JournalCounters.Others(
-                        writer.forces(), keeper.moved(), keeper.recycled(), recovery));
+                        writer.forces(),
+                        writer.forceTimes(),
+                        keeper.moved(),
+                        keeper.recycled(),
+                        recovery));
     }
 
     /** Writes, forces and confirms pending records, then unlocks the folder. */

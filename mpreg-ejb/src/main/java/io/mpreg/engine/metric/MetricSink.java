@@ -8,7 +8,7 @@ import io.mpreg.engine.time.DurationHistogram;
  */
 public interface MetricSink {
     /** Reports a gauge or a counter. */
-    void value(Metric metric, double value, String... labels);
+    void value(Metric metric, Number value, String... labels);
 
     /** Reports a histogram, which may go on changing. */
     void histogram(Metric metric, DurationHistogram durations, String... labels);

@@ -79,8 +79,8 @@ public final class Metrics {
         }
 
         @Override
-        public void value(Metric metric, double value, String... labels) {
-            add(metric, value, Optional.empty(), labels);
+        public void value(Metric metric, Number value, String... labels) {
+            add(metric, value.doubleValue(), Optional.empty(), labels);
         }
 
         @Override

@@ -3,6 +3,8 @@ package io.mpreg.engine.monitor;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.monitor.MonitorClient;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
@@ -128,6 +130,19 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     public void countAll(Event[] events, int count) {
         if (count > 0 && isOperation(events[0].type())) {
             meters[owner(events[0]).ordinal()].countAll(events, count);
+        }
+    }
+
+    /** Reports the operations of each system. */
+    public void reportOperations(MetricSink out) {
+        for (MpregSystem system : SYSTEMS) {
+            MeterSnapshot counts = meter(system).read();
+            out.value(
+                    Metric.OPERATIONS,
+                    counts.operations() - counts.errors(),
+                    system.label(),
+                    "succeeded");
+            out.value(Metric.OPERATIONS, counts.errors(), system.label(), "failed");
         }
     }
 

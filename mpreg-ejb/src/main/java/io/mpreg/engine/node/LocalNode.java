@@ -65,6 +65,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.monitor(),
                         systems.memory(),
                         this::sessionClient);
+        SystemMetrics.register(systems, sessions);
         systems.cluster().ifPresent(sessions::join);
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
         systems.cluster()

@@ -282,9 +282,12 @@ final class Systems implements AutoCloseable {
 
     /** Returns the status of the journal in the worst state; empty if no journal is open. */
     Optional<JournalStatus> storage() {
+        return journals().max(Comparator.comparing(JournalStatus::state));
+    }
+
+    Stream<JournalStatus> journals() {
         return Stream.of(journal().flatMap(JournalStore::status), LazyDurables.status(durables))
-                .flatMap(Optional::stream)
-                .max(Comparator.comparing(JournalStatus::state));
+                .flatMap(Optional::stream);
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
@@ -29,6 +31,7 @@ import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -45,6 +48,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,6 +195,22 @@ public final class Exchange implements AutoCloseable {
                 subscriptions.size(),
                 backlog.messages(),
                 backlog.bytes());
+    }
+
+    /** Gives each of these patterns its own metrics from now on. */
+    public void countPatterns(List<TopicPattern> patterns) {
+        shared.events.countPatterns(patterns);
+    }
+
+    /** Reports the metrics of pub/sub. */
+    public void report(MetricSink out) {
+        shared.events.report(out);
+        out.value(Metric.TOPIC_SUBSCRIPTIONS, subscriptions.size());
+    }
+
+    /** Describes the subscriptions of this node. */
+    public Stream<SubscriptionView> subscriptionViews() {
+        return subscriptions.stream().map(Subscriber::view);
     }
 
     /** Returns the most recent drops, oldest first. */

@@ -82,7 +82,7 @@ final class DeadLetterAdmin {
     }
 
     /** Prepares a redrive, which the caller has to begin. */
-    Redrive redrive(RedriveSpec spec) {
+    Redrive redrive(RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         LiveQueue target = spec.to().isPresent() ? engine.get(spec.to().get()) : queue;
         double rate = spec.ratePerSecond().orElse(Redrive.UNLIMITED);
         if (!(rate > 0)) {
@@ -98,7 +98,9 @@ final class DeadLetterAdmin {
                     spec.reason()
                             .map(r -> cause.reason().contains(r) || cause.lastError().contains(r))
                             .orElse(true);
-            if (fits && (any || fits(queue.read(dead.copy().ref()), pattern, spec))) {
+            if (fits
+                    && causes.test(cause)
+                    && (any || fits(queue.read(dead.copy().ref()), pattern, spec))) {
                 chosen.add(dead);
             }
         }

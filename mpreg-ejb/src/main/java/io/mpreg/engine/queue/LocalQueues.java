@@ -34,6 +34,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueWriter;
 import io.mpreg.engine.queue.spi.BrowsePosition;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -321,12 +322,16 @@ final class LocalQueues implements QueueClient {
     }
 
     private Redrive redriving(String queue, RedriveSpec spec) {
+        return redriving(queue, spec, any -> true);
+    }
+
+    Redrive redriving(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         if (spec.to().isPresent()) {
             // The letters become readable in the other queue.
             authorizeSend(spec.to().get());
             permissions.authorizeRead(Action.BROWSE, queue);
         }
-        return new DeadLetterAdmin(engine, own(queue)).redrive(spec);
+        return new DeadLetterAdmin(engine, own(queue)).redrive(spec, causes);
     }
 
     @Override
@@ -339,7 +344,7 @@ final class LocalQueues implements QueueClient {
     }
 
     /** Returns a queue after checking that this client may change it and consume from it. */
-    private LiveQueue own(String queue) {
+    LiveQueue own(String queue) {
         authorizeChange(queue);
         return engine.get(queue);
     }
@@ -359,7 +364,7 @@ final class LocalQueues implements QueueClient {
         permissions.authorize(Action.SEND, queue);
     }
 
-    private LiveQueue readable(String queue) {
+    LiveQueue readable(String queue) {
         permissions.authorizeRead(Action.BROWSE, queue);
         return engine.get(queue);
     }

@@ -24,6 +24,7 @@ import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.state.ConsumerEnd;
@@ -32,13 +33,16 @@ import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,6 +140,20 @@ public final class QueueEngine implements AutoCloseable {
                     "replicas", "a replicated queue needs the durability DISK, not " + durability);
         }
         return replicas;
+    }
+
+    /** Creates an operator's access to the queues that this node owns or leads. */
+    public QueueAdministration administration(ClientContext context) {
+        return new QueueAdministration(
+                this, new LocalQueues(this, shared, topicSending, context, false));
+    }
+
+    /** Returns the figures of the queues that this node owns or leads, by name. */
+    public Map<String, QueueGauges> gauges() {
+        Map<String, QueueGauges> all = new TreeMap<>();
+        Stream.concat(queues.values().stream(), replication.all().stream())
+                .forEach(queue -> all.put(queue.name(), queue.call(QueueState::gauges)));
+        return all;
     }
 
     /** Returns the sends that wait for a commit. */

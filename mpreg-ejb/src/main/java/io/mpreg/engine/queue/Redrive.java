@@ -1,9 +1,11 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Used by one thread at a time: first the caller, then the node's workers.
  */
-final class Redrive implements Runnable {
+final class Redrive implements Runnable, DeadLetterJob {
 
     /** The rate of a redrive without a limit. */
     static final double UNLIMITED = Double.POSITIVE_INFINITY;
@@ -42,8 +45,10 @@ final class Redrive implements Runnable {
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private final long began;
     private int begun;
-    private int done;
-    private @Nullable MpregException failure;
+    private boolean discards;
+    private final AtomicInteger done = new AtomicInteger();
+    private volatile boolean cancelled;
+    private volatile @Nullable MpregException failure;
 
     Redrive(LiveQueue queue, LiveQueue target, List<DeadLetters.Dead> all, double perSecond) {
         this.queue = queue;
@@ -54,8 +59,39 @@ final class Redrive implements Runnable {
         this.began = shared.platform.clock().nanos();
     }
 
-    /** Starts on the caller's thread. The result is the number of resent messages. */
-    CompletableFuture<Integer> begin() {
+    /** Makes this job drop its dead letters instead of resending them. */
+    Redrive discarding() {
+        discards = true;
+        return this;
+    }
+
+    @Override
+    public int total() {
+        return all.size();
+    }
+
+    @Override
+    public int done() {
+        return done.get();
+    }
+
+    @Override
+    public Optional<MpregException> failure() {
+        return failure == null && queue.isClosed() && done() < total()
+                ? Optional.of(
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "queue '" + queue.name() + "' was deleted or has left this node"))
+                : Optional.ofNullable(failure);
+    }
+
+    @Override
+    public void cancel() {
+        cancelled = true;
+    }
+
+    @Override
+    public CompletableFuture<Integer> begin() {
         run();
         return outcome;
     }
@@ -66,7 +102,7 @@ final class Redrive implements Runnable {
 
     @Override
     public void run() {
-        while (begun < all.size() && failure == null && !queue.isClosed()) {
+        while (begun < all.size() && failure == null && !queue.isClosed() && !cancelled) {
             int count = Math.min(allowed(), Math.min(WINDOW, all.size() - begun));
             if (count <= 0) {
                 long passed = shared.platform.clock().nanos() - began;
@@ -92,10 +128,10 @@ final class Redrive implements Runnable {
             }
             moving.forEach(this::finish);
         }
-        if (done == 0 && failure != null) {
+        if (done() == 0 && failure != null) {
             outcome.completeExceptionally(failure);
         } else {
-            outcome.complete(done);
+            outcome.complete(done());
         }
     }
 
@@ -120,6 +156,11 @@ final class Redrive implements Runnable {
         List<Resend> moving = new ArrayList<>();
         for (DeadLetters.Dead dead : some) {
             if (!queue.call(state -> state.deadLetters().remove(dead))) {
+                continue;
+            }
+            if (discards) {
+                queue.run(state -> state.discardDead(dead.copy()));
+                done.incrementAndGet();
                 continue;
             }
             try {
@@ -171,7 +212,7 @@ final class Redrive implements Runnable {
     private void finish(Resend one) {
         try {
             one.outcome.join();
-            done++;
+            done.incrementAndGet();
         } catch (CompletionException e) {
             restore(one.dead);
             failure = StoreWait.failure(e);

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.TopicClient;
@@ -12,6 +13,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
@@ -21,6 +23,7 @@ import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -28,10 +31,13 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,6 +190,24 @@ public final class RpcEngine implements AutoCloseable {
                         host, members, providers, requests, (QueuedCalls) durable, topics, own);
         joined.metrics(metrics);
         cluster = joined;
+    }
+
+    /**
+     * Describes this node's open requests, and then its last finished graphs, whose ids pass a
+     * test.
+     */
+    public Stream<CallView> calls(Predicate<String> ids) {
+        return requests.views(ids);
+    }
+
+    /** Returns the statistics of the calls that were made at this node. */
+    public List<FunctionReport> functionReports() {
+        return requests.analytics();
+    }
+
+    /** Reports the metrics of RPC. */
+    public void report(MetricSink out) {
+        requests.report(out);
     }
 
     /** Publishes the end of every command from now on, even if its request has progress off. */

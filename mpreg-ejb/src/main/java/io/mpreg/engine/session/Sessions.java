@@ -6,6 +6,8 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.session.admin.SessionDirectory;
 import io.mpreg.engine.session.core.SessionCore;
@@ -25,10 +27,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * The sessions of a node.
@@ -136,6 +140,36 @@ public final class Sessions implements AutoCloseable {
         }
         session.core().start();
         return session;
+    }
+
+    /** Creates the means to run operations without a connection. */
+    public SingleRequests singleRequests() {
+        return new SingleRequests(host.unobserved(), operations);
+    }
+
+    /** Creates the client that a session of this caller would have. */
+    public SessionClient client(Caller caller) {
+        return clients.client(caller);
+    }
+
+    /**
+     * Returns the names that remote clients have given themselves, by {@link Caller#application}.
+     */
+    public Map<String, String> clientNames() {
+        return open.stream()
+                .filter(session -> session.caller().origin() == Caller.Origin.REMOTE)
+                .collect(
+                        Collectors.toMap(
+                                session -> session.caller().application(),
+                                SessionCore::name,
+                                (first, second) -> first));
+    }
+
+    /** Reports the metrics of client connections. */
+    public void report(MetricSink out) {
+        out.value(Metric.CONNECTIONS, open.size(), "client");
+        out.value(Metric.CONNECTION_BYTES, host.counts().bytesIn(), "client", "in");
+        out.value(Metric.CONNECTION_BYTES, host.counts().bytesOut(), "client", "out");
     }
 
     /** Lets operators on other nodes list and end these sessions. */

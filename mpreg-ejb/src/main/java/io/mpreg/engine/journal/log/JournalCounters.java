@@ -4,6 +4,7 @@ import io.mpreg.engine.journal.segment.SegmentChain;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.RecoveryReport;
+import io.mpreg.engine.time.DurationHistogram;
 
 /**
  * The counters of the append log since it opened.
@@ -49,6 +50,7 @@ public final class JournalCounters {
                 appended,
                 releases,
                 others.forces,
+                others.forceTimes,
                 waits,
                 refused,
                 others.moved,
@@ -57,5 +59,10 @@ public final class JournalCounters {
     }
 
     /** The counters of the writer, the keeper and recovery. */
-    public record Others(long forces, long moved, long recycled, RecoveryReport recovery) {}
+    public record Others(
+            long forces,
+            DurationHistogram forceTimes,
+            long moved,
+            long recycled,
+            RecoveryReport recovery) {}
 }

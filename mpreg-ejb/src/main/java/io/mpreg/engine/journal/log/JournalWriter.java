@@ -10,6 +10,7 @@ import io.mpreg.engine.journal.segment.Segment;
 import io.mpreg.engine.journal.segment.SegmentHeader;
 import io.mpreg.engine.journal.segment.TailRewrite;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.DurationHistogram;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.ByteBuffer;
@@ -43,6 +44,7 @@ public final class JournalWriter {
     private final Disk disk;
     private final AppendLog log;
     private final Clock clock;
+    private final DurationHistogram forceTimes = new DurationHistogram();
     private final AppendNotifier notifier = new AppendNotifier();
     private final ReentrantLock writeLock = new ReentrantLock();
     private final ByteBuffer mark = ByteBuffer.allocateDirect(RecordFormat.HEAD);
@@ -98,6 +100,10 @@ public final class JournalWriter {
 
     public long forces() {
         return forces;
+    }
+
+    public DurationHistogram forceTimes() {
+        return forceTimes;
     }
 
     /** Returns the highest sequence on stable storage. */
@@ -262,8 +268,10 @@ public final class JournalWriter {
                 TailRewrite.writeAgain(current, forcedEnd, end);
             }
             forceFailed = true;
+            long began = clock.nanos();
             current.file.force();
             forceFailed = false;
+            forceTimes.recordExclusively(clock.nanos() - began);
             forces++;
             dirty = false;
             forcedEnd = end;

@@ -1,5 +1,7 @@
 package io.mpreg.engine.journal.spi;
 
+import io.mpreg.engine.time.DurationHistogram;
+
 /**
  * A snapshot of a journal. Counters start when it opens.
  *
@@ -15,6 +17,7 @@ package io.mpreg.engine.journal.spi;
  * @param appended accepted records
  * @param releases released positions
  * @param forces forces of the log
+ * @param forceTimes their durations; this histogram keeps counting
  * @param waits appends that had to wait for room
  * @param refused appends refused at a limit or for lack of space
  * @param moved records that compaction moved
@@ -34,6 +37,7 @@ public record JournalStatus(
         long appended,
         long releases,
         long forces,
+        DurationHistogram forceTimes,
         long waits,
         long refused,
         long moved,

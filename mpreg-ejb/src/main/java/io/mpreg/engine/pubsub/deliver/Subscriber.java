@@ -13,6 +13,7 @@ import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -551,5 +552,19 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     /** Returns the error if the subscriber was disconnected as too slow, or else null. */
     public @Nullable MpregException tooSlow() {
         return tooSlow;
+    }
+
+    public SubscriptionView view() {
+        SubscriptionOwner owner = owner();
+        return new SubscriptionView(
+                id,
+                terms,
+                !isDetached(),
+                isPersistent(),
+                owner.client(),
+                owner.address(),
+                owner.user(),
+                load(),
+                bytes());
     }
 }

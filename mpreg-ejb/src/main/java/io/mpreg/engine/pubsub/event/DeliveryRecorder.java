@@ -52,6 +52,7 @@ public final class DeliveryRecorder {
 
     /** Records the delivery of one message. */
     public void add(UnifiedMessage message, boolean replayed, Map<String, String> details) {
+        events.countByPattern(message);
         if (!watched) {
             if (++unwatched == MAX_RUN) {
                 count();
@@ -79,6 +80,7 @@ public final class DeliveryRecorder {
 
     /** Records the delivery of a whole batch. */
     public void addAll(MessageBatch batch, Map<String, String> details) {
+        events.countByPattern(batch);
         int count = batch.count();
         unwatched += watched ? 0 : count;
         now = watched ? events.clock.millis() : now;

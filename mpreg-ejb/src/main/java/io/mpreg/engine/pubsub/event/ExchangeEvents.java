@@ -2,15 +2,20 @@ package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.EventRun;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.backlog.SequencedCounter;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -44,6 +49,7 @@ public final class ExchangeEvents {
 
     final Monitor monitor;
     final Clock clock;
+    private volatile PatternCounts[] patterns = {};
 
     public ExchangeEvents(
             PubSubSettings settings,
@@ -68,6 +74,9 @@ public final class ExchangeEvents {
      */
     public void dropped(DropRun drops, Supplier<SubscriptionOwner> owner) {
         long all = this.drops.add(drops, owner);
+        for (PatternCounts counts : patterns) {
+            counts.dropped(drops);
+        }
         if (drops.reason().isSlowness() && alerts.allows()) {
             controlEvents.slow(drops, all, owner.get());
         }
@@ -118,5 +127,41 @@ public final class ExchangeEvents {
     public static Object correlation(UnifiedMessage message) {
         String given = message.headers().values().get(Headers.CORRELATION_ID);
         return given != null ? given : message.id();
+    }
+
+    /** Counts the traffic on each of these patterns from now on. */
+    public void countPatterns(List<TopicPattern> named) {
+        patterns = named.stream().map(PatternCounts::new).toArray(PatternCounts[]::new);
+    }
+
+    /** Counts a publication. Needs the sequencer lock. */
+    public void countPublished(TopicName topic) {
+        published.add(1);
+        for (PatternCounts counts : patterns) {
+            counts.published(topic);
+        }
+    }
+
+    void countByPattern(UnifiedMessage delivery) {
+        for (PatternCounts counts : patterns) {
+            counts.delivered(delivery.topic());
+        }
+    }
+
+    void countByPattern(MessageBatch deliveries) {
+        for (PatternCounts counts : patterns) {
+            for (int i = 0; i < deliveries.count(); i++) {
+                counts.delivered(deliveries.get(i).topic());
+            }
+        }
+    }
+
+    /** Reports the traffic in all, and by pattern. */
+    public void report(MetricSink out) {
+        sweep.flush();
+        PatternCounts.report(out, "", published.get(), delivered.sum(), drops.counts());
+        for (PatternCounts counts : patterns) {
+            counts.report(out);
+        }
     }
 }

@@ -359,7 +359,7 @@ public final class Publisher {
         Forwarder.Distribution spread =
                 forwarder == null ? null : forwarder.plan(message, waits, acks);
         memoryPressure.before(message);
-        shared.events.published.add(1);
+        shared.events.countPublished(message.topic());
         publications.add(message, now, fresh);
         if (!backlog.isOff()) {
             backlog.add(message, now);

@@ -11,6 +11,7 @@ import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
@@ -160,6 +161,30 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     }
 
     private void endWith(MpregException why) {
+        reportEnd(why);
+    }
+
+    /**
+     * Ends the consumer for an operator. Its listener may be stuck, so this does not wait for it.
+     */
+    public void disconnect() {
+        live.run(s -> s.detach(this, ConsumerEnd.LOST));
+        reportEnd(
+                MpregException.of(
+                        ErrorCode.CONFLICT,
+                        "an operator has disconnected consumer '"
+                                + id
+                                + "' from queue '"
+                                + queue()
+                                + "'",
+                        Map.of("queue", queue(), "consumer", id)));
+    }
+
+    public Caller caller() {
+        return context.caller();
+    }
+
+    private void reportEnd(MpregException why) {
         Runnable fail = () -> ended.completeExceptionally(why);
         try {
             context.callbacks().execute(fail);

@@ -88,7 +88,7 @@ public final class QueueBindings {
         unbind(List.of());
     }
 
-    synchronized List<QueueBinding> all() {
+    public synchronized List<QueueBinding> all() {
         return byPattern.values().stream().map(BindingInterest::stored).toList();
     }
 

@@ -1,11 +1,13 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queue's view of a consumer: its credit, its activity and its own copies. A subclass connects
@@ -49,6 +51,8 @@ public abstract class ConsumerState {
     boolean mayReturn;
 
     private int limit;
+    private long acknowledged;
+    private @Nullable EventRate acknowledging;
     private volatile long availableSince;
 
     protected ConsumerState(
@@ -101,5 +105,22 @@ public abstract class ConsumerState {
 
     final boolean acceptsUrgent() {
         return urgent.size() < limit;
+    }
+
+    final void countAcknowledgement(long now) {
+        if (acknowledging == null) {
+            acknowledging = new EventRate(now);
+        }
+        acknowledged++;
+        acknowledging.count(now);
+    }
+
+    public final ConsumerGauges gauges(long now) {
+        return new ConsumerGauges(
+                name.group(),
+                unsettled,
+                limit,
+                acknowledged,
+                acknowledging == null ? 0 : acknowledging.perSecond(now));
     }
 }

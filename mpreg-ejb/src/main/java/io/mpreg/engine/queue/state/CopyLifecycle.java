@@ -161,6 +161,8 @@ final class CopyLifecycle {
     /** The number of messages with at least one waiting copy. */
     private int depth;
 
+    private int waitingCopies;
+
     CopyLifecycle(
             int queue,
             QueueSettings settings,
@@ -198,6 +200,11 @@ final class CopyLifecycle {
 
     private static int cell(State state, Event event) {
         return state.ordinal() * EVENTS + event.ordinal();
+    }
+
+    /** Returns the number of waiting copies that are not delayed. */
+    int readyCopies() {
+        return waitingCopies - schedule.delayed();
     }
 
     int depth() {
@@ -306,6 +313,7 @@ final class CopyLifecycle {
     }
 
     private void count(Copy copy, int change) {
+        waitingCopies += copy.isWaiting() ? change : 0;
         Copy.Siblings all = copy.siblings;
         if (all == null) {
             depth += copy.isWaiting() ? change : 0;

@@ -51,6 +51,10 @@ public final class DeadLetters {
                 .toList();
     }
 
+    int size() {
+        return letters.size();
+    }
+
     public List<Dead> select(Predicate<Dead> wanted, int limit) {
         List<Dead> chosen = new ArrayList<>();
         for (Dead dead : letters.values()) {

@@ -1,6 +1,8 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueStats;
+import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.time.DurationHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -24,6 +26,7 @@ final class QueueCounters {
     final EventRate sending;
     final EventRate delivering;
     final EventRate acknowledging;
+    final DurationHistogram work = new DurationHistogram();
 
     /** The processing times of acknowledged deliveries in microseconds; grows as needed. */
     private final Histogram processing = new Histogram(DIGITS);
@@ -52,6 +55,7 @@ final class QueueCounters {
         acknowledged++;
         acknowledging.count(now);
         if (handedAt >= 0) {
+            work.recordExclusively(nanos - handedAt);
             processing.recordValue(Math.max(0, nanos - handedAt) / NANOS_PER_MICRO);
         }
     }
@@ -84,5 +88,16 @@ final class QueueCounters {
     double successRate() {
         long ended = acknowledged + deadLettered;
         return ended == 0 ? 1 : acknowledged / (double) ended;
+    }
+
+    QueueGauges.Counts counts(long now) {
+        return new QueueGauges.Counts(
+                sent,
+                acknowledged,
+                requeued,
+                deadLettered,
+                expired,
+                sending.perSecond(now),
+                acknowledging.perSecond(now));
     }
 }

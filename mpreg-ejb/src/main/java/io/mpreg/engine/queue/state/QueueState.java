@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -355,6 +356,7 @@ public final class QueueState {
             return false;
         }
         counters.acknowledged(step.now(), nanos, delivery.handedAt());
+        delivery.holder.countAcknowledgement(step.now());
         if (delivery.copy() instanceof Copy.Directed copy) {
             fanOut.acknowledge(copy);
         } else {
@@ -610,6 +612,28 @@ public final class QueueState {
                     due -> next.offer(new BrowsePosition(true, due.at, due.number), due.copy));
         }
         return next;
+    }
+
+    public QueueGauges gauges() {
+        List<Copy> next = new ArrayList<>();
+        groups.forEachReady(ready -> ready.forEach(first -> !next.add(first)));
+        if (!copies.unclaimed.isEmpty()) {
+            next.add(copies.unclaimed.iterator().next());
+        }
+        long oldest = 0;
+        for (Copy copy : next) {
+            oldest = Math.max(oldest, copy.age(step.now(), step.millis()));
+        }
+        return new QueueGauges(
+                groups.isPaused(),
+                copies.readyCopies(),
+                inFlight.size(),
+                copies.schedule.delayed(),
+                copies.dead.size(),
+                oldest,
+                groups.consumers().size(),
+                counters.counts(step.now()),
+                counters.work);
     }
 
     public QueueStats stats() {

@@ -1,6 +1,9 @@
 package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.rpc.FunctionReport;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.time.DurationHistogram;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -16,8 +19,8 @@ final class FunctionMeter {
     private static final int DIGITS = 2;
 
     private final AtomicInteger inFlight = new AtomicInteger();
-    private final LongAdder calls = new LongAdder();
-    private final LongAdder errors = new LongAdder();
+    private final DurationHistogram succeeded = new DurationHistogram();
+    private final DurationHistogram failed = new DurationHistogram();
     private final LongAdder nanos = new LongAdder();
     private final LongAdder waitNanos = new LongAdder();
     private final ConcurrentHistogram micros = new ConcurrentHistogram(1, HIGHEST_MICROS, DIGITS);
@@ -33,26 +36,31 @@ final class FunctionMeter {
 
     void ended(boolean success, long ran, long waited) {
         inFlight.decrementAndGet();
-        calls.increment();
-        if (!success) {
-            errors.increment();
-        }
+        (success ? succeeded : failed).record(ran);
         nanos.add(ran);
         waitNanos.add(waited);
         micros.recordValue(Math.max(1, Math.min(HIGHEST_MICROS, ran / 1000)));
     }
 
     FunctionReport report(String function) {
-        long count = calls.sum();
+        long errors = failed.count();
+        long count = succeeded.count() + errors;
         return new FunctionReport(
                 function,
                 count,
-                errors.sum(),
+                errors,
                 inFlight.get(),
                 nanos.sum() / 1e6,
                 micros.getValueAtPercentile(50) / 1e3,
                 micros.getValueAtPercentile(95) / 1e3,
                 micros.getValueAtPercentile(99) / 1e3,
                 count == 0 ? 0 : waitNanos.sum() / 1e6 / count);
+    }
+
+    void export(MetricSink out, String function) {
+        out.value(Metric.RPC_CALLS, succeeded.count(), function, "succeeded");
+        out.value(Metric.RPC_CALLS, failed.count(), function, "failed");
+        out.histogram(Metric.RPC_SECONDS, succeeded, function, "succeeded");
+        out.histogram(Metric.RPC_SECONDS, failed, function, "failed");
     }
 }

@@ -1,6 +1,8 @@
 package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.rpc.FunctionReport;
+import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.metric.Metrics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,5 +53,12 @@ final class FunctionMeters {
                         .reversed()
                         .thenComparing(FunctionReport::function));
         return all;
+    }
+
+    void export(MetricSink out) {
+        meters.forEach((function, meter) -> meter.export(out, function));
+        if (meters.size() >= MAX_FUNCTIONS) {
+            others.export(out, Metrics.OTHER);
+        }
     }
 }

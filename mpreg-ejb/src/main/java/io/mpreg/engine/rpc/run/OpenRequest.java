@@ -12,10 +12,12 @@ import io.mpreg.engine.rpc.provider.Provider;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request from its admission to its result. Subclasses decide when commands start; {@link
@@ -35,6 +37,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     final Duration timeout;
     final long acceptedAt;
 
+    private @Nullable Instant acceptedInstant;
     private final Consumer<OpenRequest> onEnd;
     private final CompletableFuture<RpcResult> result = new CompletableFuture<>();
 
@@ -51,6 +54,18 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         this.timeout = services.settings().timeoutOf(request);
         this.acceptedAt = services.clock().nanos();
         this.onEnd = onEnd;
+    }
+
+    /**
+     * Returns the time of admission. It is derived on demand and then kept, because lists are paged
+     * by it.
+     */
+    final synchronized Instant acceptedInstant() {
+        if (acceptedInstant == null) {
+            acceptedInstant =
+                    services.clock().instant().minusNanos(services.clock().nanos() - acceptedAt);
+        }
+        return acceptedInstant;
     }
 
     public final RequestIdentity identity() {

@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -21,6 +22,7 @@ import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.GraphBuilder;
 import io.mpreg.engine.rpc.graph.SingleCallPlanner;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
+import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import java.time.Duration;
@@ -30,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The node's open requests: admission, cancellation and inspection.
@@ -40,6 +44,7 @@ import java.util.function.Supplier;
 public final class OpenRequests {
 
     private final RequestServices services;
+    private final CallViews views = new CallViews();
     private final SingleCallPlanner singles = new SingleCallPlanner();
     private final Map<String, OpenRequest> open = new ConcurrentHashMap<>();
     private volatile String idSuffix = "";
@@ -178,6 +183,10 @@ public final class OpenRequests {
 
     private void ended(OpenRequest execution) {
         if (open.remove(execution.identity().requestId(), execution)) {
+            if (execution instanceof GraphRequest
+                    && execution.commands().stream().allMatch(CommandRun::isEnded)) {
+                views.finished(execution);
+            }
             execution.caller.permissions().limits().release(UserLimits.Resource.OPEN_CALLS);
         }
     }
@@ -221,6 +230,20 @@ public final class OpenRequests {
 
     public static MpregException stopping() {
         return MpregException.of(ErrorCode.UNAVAILABLE, "RPC of this node is stopping");
+    }
+
+    /** Describes the open requests, and then the last finished graphs, whose ids pass a test. */
+    public Stream<CallView> views(Predicate<String> ids) {
+        return Stream.concat(
+                open.values().stream()
+                        .filter(request -> ids.test(request.identity.requestId()))
+                        .map(CallViews::of),
+                views.last().stream().filter(view -> ids.test(view.id())));
+    }
+
+    /** Reports the metrics of each function. */
+    public void report(MetricSink out) {
+        services.meters().export(out);
     }
 
     /** Returns a snapshot of each running command. */

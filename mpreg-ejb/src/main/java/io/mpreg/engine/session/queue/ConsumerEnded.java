@@ -1,11 +1,15 @@
 package io.mpreg.engine.session.queue;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.json.JsonWriter;
 
-/** The notice that a consumer's queue was deleted. It follows the last delivery. */
+/**
+ * The notice that a consumer's queue was deleted, or that an operator has disconnected it. It
+ * follows the last delivery.
+ */
 record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing {
 
     private static final int ENVELOPE = 140;
@@ -29,7 +33,7 @@ record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing 
         out.begin()
                 .field("op", "consumer.ended")
                 .field("consumer", feed.id())
-                .field("reason", DELETED)
+                .field("reason", why.code() == ErrorCode.CONFLICT ? "DISCONNECTED" : DELETED)
                 .field("code", why.code().id())
                 .field("message", why.getMessage())
                 .field("details", why.details())
