@@ -337,4 +337,9 @@ public final class Cluster implements AutoCloseable {
             }
         }
     }
+
+    /** Returns whether a system may start threads of its own. */
+    public boolean allowsThreads() {
+        return group.allowsThreads();
+    }
 }

@@ -362,4 +362,30 @@ public final class Journal implements AutoCloseable {
             LOG.log(Logger.Level.WARNING, "cannot unlock " + disk.name(), e);
         }
     }
+
+    /** Appends like {@link #appendAhead}, and may use part of the reserve. */
+    public long appendReserved(int type, byte[] header, byte[] body) {
+        return log.addWithoutWake(
+                new NewRecord.Data(type, header, body),
+                ReserveUse.MOVE,
+                SyncLevel.OS,
+                AppendListener.IGNORED,
+                true);
+    }
+
+    /** Writes and forces all earlier records on the calling thread. */
+    public void force(AppendListener listener) {
+        log.addWithoutWake(
+                new NewRecord.Release(new long[0]),
+                ReserveUse.RELEASE,
+                SyncLevel.DISK,
+                listener,
+                true);
+        writer.round(true);
+    }
+
+    /** Returns whether only the reserve is left. */
+    public boolean isFull() {
+        return log.isFull();
+    }
 }

@@ -22,9 +22,14 @@ public final class SeedRun {
      * seed.
      */
     public static Map<String, Long> all(String name, Scenario scenario) {
+        return all(name, 300, scenario);
+    }
+
+    /** Runs a scenario with another default number of seeds. */
+    public static Map<String, Long> all(String name, int preset, Scenario scenario) {
         SeedRun report = new SeedRun();
         long first = Long.getLong("seed", 1);
-        int seeds = Integer.getInteger("seeds", 300);
+        int seeds = Integer.getInteger("seeds", preset);
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 scenario.run(seed, report);

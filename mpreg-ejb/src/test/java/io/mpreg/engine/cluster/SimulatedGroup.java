@@ -144,4 +144,9 @@ public final class SimulatedGroup implements Group {
         dead = true;
         network.agreeAfter(Duration.ofMillis(20));
     }
+
+    @Override
+    public boolean allowsThreads() {
+        return false;
+    }
 }

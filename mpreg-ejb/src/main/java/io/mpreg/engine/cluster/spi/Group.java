@@ -65,4 +65,9 @@ public interface Group extends AutoCloseable {
          */
         void receive(Member from, byte[] bytes, int offset, int length);
     }
+
+    /** Returns false if all work must run on the workers, as in a simulation. */
+    default boolean allowsThreads() {
+        return true;
+    }
 }

@@ -14,5 +14,7 @@ public enum Lane {
     /** Publications. */
     MESSAGES,
     /** Large transfers. */
-    BULK
+    BULK,
+    /** The logs of replicas. */
+    REPLICATION
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.store;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;

@@ -29,7 +29,7 @@ record ClockCorrection(long latest, long now) {
         return back <= 0 ? head : earlier(head, back);
     }
 
-    private static StoredHead earlier(StoredHead head, long millis) {
+    static StoredHead earlier(StoredHead head, long millis) {
         DeliveryTerms terms = head.terms();
         boolean waits = terms.notBefore() != 0;
         boolean ends = terms.expiresAt() != DeliveryTerms.NEVER;

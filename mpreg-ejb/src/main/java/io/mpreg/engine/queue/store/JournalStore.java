@@ -9,6 +9,7 @@ import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;

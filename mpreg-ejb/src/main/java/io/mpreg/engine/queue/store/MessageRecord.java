@@ -167,7 +167,7 @@ final class MessageRecord {
     /*
      * A delivery already has the head, so this returns only its flags.
      */
-    private static int skipHead(FieldReader in) {
+    static int skipHead(FieldReader in) {
         checkVersion(in);
         in.number();
         in.skip(FIXED);

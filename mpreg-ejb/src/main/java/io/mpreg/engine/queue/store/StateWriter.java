@@ -6,6 +6,7 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredCopies;

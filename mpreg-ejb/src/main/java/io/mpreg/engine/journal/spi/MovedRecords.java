@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.store;
+package io.mpreg.engine.journal.spi;
 
 import java.util.Arrays;
 
@@ -8,7 +8,7 @@ import java.util.Arrays;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class MovedRecords {
+public final class MovedRecords {
 
     private static final long FREE = 0;
 
@@ -17,7 +17,7 @@ final class MovedRecords {
     private int size;
     private volatile boolean any;
 
-    synchronized void put(long from, long to) {
+    public synchronized void put(long from, long to) {
         any = true;
         if (size * 2 >= keys.length) {
             resize(keys.length * 2);
@@ -29,7 +29,7 @@ final class MovedRecords {
     }
 
     /** Returns the current position of a record. */
-    long resolve(long position) {
+    public long resolve(long position) {
         if (!any) {
             return position;
         }
@@ -43,7 +43,7 @@ final class MovedRecords {
     }
 
     /** Returns the current position of a record and removes its mapping. */
-    long forget(long position) {
+    public long forget(long position) {
         if (!any) {
             return position;
         }

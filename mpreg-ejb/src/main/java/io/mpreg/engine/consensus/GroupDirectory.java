@@ -1,0 +1,158 @@
+package io.mpreg.engine.consensus;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.spi.GroupStatus;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups of the cluster, from the announcements of their replicas.
+ *
+ * <p><b>Threads.</b> Thread-safe. Listeners run without its lock.
+ */
+public final class GroupDirectory {
+    private static final String KIND = "replica-group";
+
+    /**
+     * The entry of a node that takes replicas: it is not of an earlier version, and not stopping.
+     */
+    private static final String HOST = "replica-host";
+
+    private static final Comparator<KnownGroup> AUTHORITY =
+            Comparator.<KnownGroup, Boolean>comparing(group -> group.status.leading())
+                    .thenComparingInt(group -> group.status.term())
+                    .thenComparingLong(group -> group.status.membersIndex());
+
+    private final Cluster cluster;
+    private final Map<String, Map<Member, KnownGroup>> announcements = new HashMap<>();
+    private final Map<String, KnownGroup> groups = new ConcurrentHashMap<>();
+    private final List<Consumer<String>> leaderListeners = new CopyOnWriteArrayList<>();
+
+    /** A group as its leader announces it, or else its best-informed replica. */
+    public record KnownGroup(GroupStatus status, Optional<Member> leader) {}
+
+    GroupDirectory(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Follows the catalog, and passes on each announcement of another node. */
+    void start(Consumer<GroupStatus> observer) {
+        cluster.catalog()
+                .watch(
+                        KIND,
+                        (member, id, value) -> {
+                            GroupStatus status = value == null ? null : GroupStatus.of(id, value);
+                            update(member, id, status);
+                            if (status != null) {
+                                observer.accept(status);
+                            }
+                        });
+    }
+
+    void announceHost(boolean takesReplicas) {
+        cluster.catalog().names(HOST).accept("", takesReplicas);
+    }
+
+    /** Returns the members that take replicas, in the order of the view. */
+    List<Member> hosts() {
+        return cluster.members().stream()
+                .filter(member -> !cluster.catalog().entries(member, HOST).isEmpty())
+                .toList();
+    }
+
+    void announce(GroupStatus status) {
+        cluster.catalog().put(KIND, status.id(), status.toBytes());
+        update(cluster.self(), status.id(), status);
+    }
+
+    void withdraw(String id) {
+        cluster.catalog().remove(KIND, id);
+        update(cluster.self(), id, null);
+    }
+
+    private void update(Member member, String id, @Nullable GroupStatus status) {
+        boolean changed;
+        synchronized (this) {
+            Optional<Member> before = leader(id);
+            Map<Member, KnownGroup> all =
+                    announcements.computeIfAbsent(id, key -> new LinkedHashMap<>());
+            if (status == null) {
+                all.remove(member);
+            } else {
+                all.put(
+                        member,
+                        new KnownGroup(
+                                status, Optional.of(member).filter(any -> status.leading())));
+            }
+            if (all.isEmpty()) {
+                announcements.remove(id);
+                groups.remove(id);
+            } else {
+                groups.put(id, Collections.max(all.values(), AUTHORITY));
+            }
+            changed = !before.equals(leader(id));
+        }
+        if (changed) {
+            leaderListeners.forEach(listener -> listener.accept(id));
+        }
+    }
+
+    /** Adds a listener for the ids of groups whose leader changes. */
+    public void onLeaderChange(Consumer<String> listener) {
+        leaderListeners.add(listener);
+    }
+
+    public Optional<Member> leader(String id) {
+        KnownGroup group = groups.get(id);
+        return group == null ? Optional.empty() : group.leader;
+    }
+
+    /** Returns all groups, sorted by id. */
+    public List<KnownGroup> all() {
+        return List.copyOf(new TreeMap<>(groups).values());
+    }
+
+    /** Returns the number of replicas that each host has, or will have after the present moves. */
+    Map<String, Integer> load() {
+        Map<String, Integer> load = new TreeMap<>();
+        hosts().forEach(member -> load.put(member.node(), 0));
+        groups.values()
+                .forEach(
+                        group ->
+                                group.status
+                                        .target()
+                                        .forEach(
+                                                node ->
+                                                        load.computeIfPresent(
+                                                                node, (key, count) -> count + 1)));
+        return load;
+    }
+
+    List<String> nodesByLoad() {
+        return load().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    long leaderships(String node) {
+        return groups.values().stream()
+                .filter(
+                        group ->
+                                group.leader
+                                        .filter(member -> member.node().equals(node))
+                                        .isPresent())
+                .count();
+    }
+}

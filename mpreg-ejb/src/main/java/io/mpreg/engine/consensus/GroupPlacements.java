@@ -1,0 +1,186 @@
+package io.mpreg.engine.consensus;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.Placement;
+import io.mpreg.engine.log.LogText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The commands with which operators move replicas. Each returns when the groups have stored their
+ * new placements; the data follows.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every method blocks.
+ */
+public final class GroupPlacements {
+    private final GroupDirectory directory;
+    private final BiConsumer<String, Placement> leaders;
+
+    GroupPlacements(GroupDirectory directory, BiConsumer<String, Placement> leaders) {
+        this.directory = directory;
+        this.leaders = leaders;
+    }
+
+    /** Moves a group to the given nodes. */
+    public void place(String id, Placement placement) {
+        GroupStatus group =
+                directory.all().stream()
+                        .map(GroupDirectory.KnownGroup::status)
+                        .filter(one -> one.id().equals(id))
+                        .findAny()
+                        .orElseThrow(() -> ConsensusGroups.leaderless(id));
+        List<String> nodes = placement.nodes();
+        if (nodes.size() != group.size() || Set.copyOf(nodes).size() != group.size()) {
+            throw MpregRequestException.field(
+                    "nodes", "it must name " + group.size() + " different nodes");
+        }
+        Set<String> running = directory.load().keySet();
+        for (String node : nodes) {
+            if (!running.contains(node) && !group.nodes().contains(node)) {
+                throw MpregRequestException.field(
+                        "nodes", "'" + LogText.of(node) + "' is not one of the members " + running);
+            }
+        }
+        if (!placement.leader().isEmpty()
+                && !(nodes.contains(placement.leader()) && running.contains(placement.leader()))) {
+            throw MpregRequestException.field("leader", "it must be a running one of " + nodes);
+        }
+        leaders.accept(id, placement);
+    }
+
+    /**
+     * Moves all replicas of a node, running or not, to the nodes with the fewest, and returns their
+     * number.
+     */
+    public int replace(String node) {
+        Map<String, Integer> load = directory.load();
+        Map<String, Placement> moves = new TreeMap<>();
+        for (GroupDirectory.KnownGroup known : directory.all()) {
+            GroupStatus group = known.status();
+            if (group.target().contains(node)) {
+                List<String> nodes =
+                        new ArrayList<>(
+                                group.target().stream()
+                                        .filter(one -> !one.equals(node))
+                                        .limit(group.size())
+                                        .toList());
+                while (nodes.size() < group.size()) {
+                    String spare =
+                            lightest(load, one -> !one.equals(node) && !nodes.contains(one))
+                                    .orElseThrow(
+                                            () ->
+                                                    MpregException.of(
+                                                            ErrorCode.CONFLICT,
+                                                            "no node can take the replica of group "
+                                                                    + group.id()
+                                                                    + " from node '"
+                                                                    + node
+                                                                    + "'; start a further node first"));
+                    nodes.add(spare);
+                    load.merge(spare, 1, Integer::sum);
+                }
+                moves.put(group.id(), new Placement(nodes, ""));
+            }
+        }
+        if (moves.isEmpty() && !load.containsKey(node)) {
+            throw MpregRequestException.notFound("node", node);
+        }
+        moves.forEach(leaders);
+        return moves.size();
+    }
+
+    /**
+     * Evens out replicas and leaders over the running nodes, and returns the number of groups that
+     * change. It leaves alone the groups that move or lack a node.
+     */
+    public int rebalance() {
+        Map<String, Integer> load = directory.load();
+        Map<String, Integer> leading = new TreeMap<>();
+        load.keySet().forEach(node -> leading.put(node, (int) directory.leaderships(node)));
+        List<Plan> plans =
+                directory.all().stream()
+                        .filter(
+                                group ->
+                                        group.leader().isPresent()
+                                                && group.status().moving().equals(Placement.NONE)
+                                                && group.status().members().size()
+                                                        == group.status().size()
+                                                && load.keySet()
+                                                        .containsAll(group.status().nodes()))
+                        .map(Plan::new)
+                        .toList();
+        while (plans.stream().filter(plan -> plan.moveReplica(load)).count() > 0) {
+            // Each move lowers the sum of the squared loads, so this ends.
+        }
+        while (plans.stream().filter(plan -> plan.moveLeader(leading)).count() > 0) {
+            // Likewise.
+        }
+        List<Plan> changed = plans.stream().filter(plan -> plan.changed).toList();
+        changed.forEach(plan -> leaders.accept(plan.id, new Placement(plan.nodes, plan.leader)));
+        return changed.size();
+    }
+
+    private static Optional<String> lightest(
+            Map<String, Integer> load, Predicate<String> eligible) {
+        return load.entrySet().stream()
+                .filter(node -> eligible.test(node.getKey()))
+                .min(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey);
+    }
+
+    /** The placement of one group while a rebalancing is planned. */
+    private static final class Plan {
+        final String id;
+        final List<String> nodes;
+        String leader;
+        boolean changed;
+
+        Plan(GroupDirectory.KnownGroup group) {
+            id = group.status().id();
+            nodes = new ArrayList<>(group.status().nodes());
+            leader = group.leader().orElseThrow().node();
+        }
+
+        boolean moveReplica(Map<String, Integer> load) {
+            String from =
+                    Collections.max(
+                            nodes, Comparator.comparingInt(node -> load.getOrDefault(node, 0)));
+            String to = lightest(load, node -> !nodes.contains(node)).orElse(from);
+            if (!shift(load, from, to, false)) {
+                return false;
+            }
+            nodes.set(nodes.indexOf(from), to);
+            return true;
+        }
+
+        boolean moveLeader(Map<String, Integer> leading) {
+            String to = lightest(leading, nodes::contains).orElseThrow();
+            if (!shift(leading, leader, to, !nodes.contains(leader))) {
+                return false;
+            }
+            leader = to;
+            return true;
+        }
+
+        private boolean shift(Map<String, Integer> load, String from, String to, boolean forced) {
+            if (!forced && load.getOrDefault(from, 0) - load.getOrDefault(to, 0) < 2) {
+                return false;
+            }
+            load.merge(from, -1, Integer::sum);
+            load.merge(to, 1, Integer::sum);
+            changed = true;
+            return true;
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package io.mpreg.engine.consensus;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.log.LogRecovery;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.raft.ConsensusFrames;
+import io.mpreg.engine.consensus.raft.RaftReplica;
+import io.mpreg.engine.consensus.raft.ReplicaHost;
+import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryReader;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The replicas on this node: their creation, their frames and their end. The disk is opened for the
+ * first one.
+ *
+ * <p><b>Threads.</b> Thread-safe. Replicas are added and removed one at a time, on workers.
+ */
+final class HostedReplicas {
+    private static final Logger LOG = System.getLogger(HostedReplicas.class.getName());
+    private static final Duration STOP = Duration.ofSeconds(5);
+
+    private final ReplicaHost host;
+    private final Cluster cluster;
+    private final ReplicaDisk disk;
+    private final GroupDirectory directory;
+    private final Function<ReplicaIdentity, ReplicatedMachine> machines;
+    private final Map<Long, RaftReplica> byToken = new ConcurrentHashMap<>();
+    private final AtomicReference<CompletableFuture<?>> lastChange =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
+    private boolean opened;
+    private boolean closed;
+
+    HostedReplicas(
+            ReplicaHost host,
+            ReplicaDisk disk,
+            GroupDirectory directory,
+            Function<ReplicaIdentity, ReplicatedMachine> machines) {
+        this.host = host;
+        this.cluster = host.cluster();
+        this.disk = disk;
+        this.directory = directory;
+        this.machines = machines;
+    }
+
+    void start() {
+        cluster.onFrame(ConsensusFrames.RAFT, this::receive);
+        cluster.onFrame(
+                ConsensusFrames.UNKNOWN,
+                (from, bytes, offset, length) -> {
+                    BinaryReader in = ReplicaCodec.read(bytes, offset, length);
+                    RaftReplica replica = byToken.get(in.number());
+                    if (replica != null) {
+                        replica.unknown(new ReplicaId(from.node(), in.number()));
+                    }
+                });
+        cluster.onRequest(
+                ConsensusFrames.FETCH,
+                (from, request) -> {
+                    BinaryReader in = ReplicaCodec.read(request);
+                    RaftReplica replica =
+                            Objects.requireNonNull(byToken.get(in.number()), "the replica is gone");
+                    return CompletableFuture.supplyAsync(
+                            () -> replica.fetch(in), cluster.workers());
+                });
+        if (disk.exists()) {
+            open();
+        }
+        directory.start(this::observe);
+    }
+
+    private synchronized void open() {
+        List<ReplicaLog> logs = LogRecovery.open(disk);
+        opened = true;
+        for (ReplicaLog log : logs) {
+            String node = log.identity().self().node();
+            if (!node.equals(cluster.self().node())) {
+                throw MpregException.of(
+                        ErrorCode.BAD_CONFIGURATION,
+                        "the data folder holds replicas of node '"
+                                + node
+                                + "', but this is node '"
+                                + cluster.self().node()
+                                + "'; set mpreg.node.id back, or move the folder 'replicas' away");
+            }
+        }
+        logs.forEach(this::run);
+    }
+
+    private void run(ReplicaLog log) {
+        RaftReplica replica = new RaftReplica(host, log, machines.apply(log.identity()));
+        replica.start(() -> byToken.put(log.identity().self().token(), replica));
+    }
+
+    private void receive(Member from, byte[] bytes, int offset, int length) {
+        BinaryReader in = ReplicaCodec.read(bytes, offset, length);
+        long token = in.number();
+        long sender = in.number();
+        RaftReplica replica = byToken.get(token);
+        if (replica != null) {
+            replica.receive(new ReplicaId(from.node(), sender), in, length);
+        } else if (Objects.requireNonNull(lastChange.get()).isDone()) {
+            cluster.send(
+                    from,
+                    Lane.REPLICATION,
+                    ConsensusFrames.UNKNOWN,
+                    ReplicaCodec.write(out -> out.number(sender).number(token)));
+        }
+    }
+
+    Optional<RaftReplica> of(String group) {
+        return byToken.values().stream()
+                .filter(replica -> replica.identity().group().equals(group))
+                .findAny();
+    }
+
+    /** Creates a replica, in place of an earlier one of its group. */
+    CompletableFuture<?> join(ReplicaIdentity identity) {
+        return inTurn(
+                () ->
+                        removeIf(identity.group(), old -> old.since() < identity.since())
+                                .thenRunAsync(() -> create(identity), cluster.workers()));
+    }
+
+    private synchronized void create(ReplicaIdentity identity) {
+        if (closed) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "node '" + cluster.self().node() + "' is stopping");
+        }
+        if (!opened) {
+            open();
+        }
+        if (of(identity.group()).isEmpty()) {
+            run(ReplicaLog.create(disk, identity));
+        }
+    }
+
+    /* A committed list of members that is later than a replica and lacks it proves its removal. */
+    private void observe(GroupStatus status) {
+        Predicate<ReplicaIdentity> removed =
+                mine ->
+                        status.membersIndex() > mine.since()
+                                && !status.members().contains(mine.self());
+        if (of(status.id()).filter(replica -> removed.test(replica.identity())).isPresent()) {
+            inTurn(() -> removeIf(status.id(), removed));
+        }
+    }
+
+    private CompletableFuture<?> removeIf(String group, Predicate<ReplicaIdentity> condition) {
+        RaftReplica replica = of(group).filter(one -> condition.test(one.identity())).orElse(null);
+        if (replica == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return replica.close(true)
+                .thenRun(
+                        () -> {
+                            byToken.remove(replica.identity().self().token());
+                            directory.withdraw(group);
+                        });
+    }
+
+    private CompletableFuture<?> inTurn(Supplier<CompletableFuture<?>> change) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        return Objects.requireNonNull(lastChange.getAndSet(done))
+                .thenCompose(any -> change.get().thenApply(result -> true))
+                .whenComplete(
+                        (any, failure) -> {
+                            if (failure != null) {
+                                LOG.log(
+                                        Logger.Level.WARNING,
+                                        "a replica cannot be added or removed: {0}",
+                                        Futures.unwrap(failure));
+                            }
+                            done.complete(true);
+                        });
+    }
+
+    /** Hands over all leaderships, and takes no new replica. */
+    void leave() {
+        synchronized (this) {
+            closed = true;
+        }
+        awaitAll(replica -> replica.leave());
+    }
+
+    void close() {
+        try {
+            leave();
+            awaitAll(replica -> replica.close(false));
+        } finally {
+            disk.close();
+        }
+    }
+
+    private void awaitAll(Function<RaftReplica, CompletableFuture<Void>> action) {
+        CompletableFuture<Void> all =
+                CompletableFuture.allOf(
+                        byToken.values().stream().map(action).toArray(CompletableFuture<?>[]::new));
+        Timers.Timer limit = host.platform().timers().schedule(STOP, () -> all.complete(null));
+        cluster.await(all);
+        limit.cancel();
+    }
+}

@@ -1,0 +1,389 @@
+package io.mpreg.engine.consensus.log;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored state of one replica: its vote, its last snapshot, the entries above a floor, and
+ * their attachments.
+ *
+ * <p>Records are written so that each prefix is consistent: attachments precede their entry, parts
+ * precede the end of their snapshot, and a release follows the record that justifies it. A failed
+ * write leaves the log usable.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread; any thread may read attachments.
+ */
+public final class ReplicaLog {
+    private static final byte[] NOTHING = new byte[0];
+    private static final long CACHE_BYTES = 2 << 20;
+    private static final int PART_BYTES = 512 << 10;
+    private static final int ENTRY_HEAP_BYTES = 96;
+
+    private final ReplicaDisk disk;
+    private final ReplicaIdentity identity;
+    private final AttachmentIndex fetched = new AttachmentIndex();
+    private final ArrayDeque<EntryHandle> cached = new ArrayDeque<>();
+
+    /** Releases that must precede the next append. */
+    private final ArrayDeque<long[]> garbage = new ArrayDeque<>();
+
+    private long cachedBytes;
+
+    // Recovery sets these.
+    final AttachmentIndex attachments = new AttachmentIndex();
+    final ArrayDeque<EntryHandle> entries = new ArrayDeque<>();
+    long identityPosition;
+    long votePosition;
+    Vote vote = new Vote(0, List.of(), 0);
+    long snapshotIndex;
+    long[] snapshotRefs = new long[0];
+
+    /** The end of the snapshot, then its parts. */
+    long[] snapshotPositions = new long[0];
+
+    long floor;
+    long bytesSinceSnapshot;
+
+    /**
+     * The state that an election changes.
+     *
+     * @param candidate the replica that got the vote of this term, if any
+     * @param clockOffset the milliseconds by which the group's clock is ahead of this node's
+     */
+    public record Vote(int term, List<ReplicaId> candidate, long clockOffset) {}
+
+    ReplicaLog(ReplicaDisk disk, ReplicaIdentity identity) {
+        this.disk = disk;
+        this.identity = identity;
+    }
+
+    /** Stores a new, empty replica. */
+    public static ReplicaLog create(ReplicaDisk disk, ReplicaIdentity identity) {
+        ReplicaLog log = new ReplicaLog(disk, identity);
+        log.identityPosition = log.write(RecordHead.IDENTITY, 0, 0, 0, identity.toBytes());
+        log.flush();
+        return log;
+    }
+
+    public ReplicaIdentity identity() {
+        return identity;
+    }
+
+    public Vote vote() {
+        return vote;
+    }
+
+    public long snapshotIndex() {
+        return snapshotIndex;
+    }
+
+    /** Returns the highest index whose entry is gone. */
+    public long floor() {
+        return floor;
+    }
+
+    public long bytesSinceSnapshot() {
+        return bytesSinceSnapshot;
+    }
+
+    public int attachmentCount() {
+        return attachments.size();
+    }
+
+    public List<EntryHandle> entries() {
+        return List.copyOf(entries);
+    }
+
+    public int maxBytes() {
+        return disk.maxRecordBytes() - RecordHead.BYTES;
+    }
+
+    public boolean isFull() {
+        return disk.isFull();
+    }
+
+    public long heapBytes() {
+        return attachments.heapBytes()
+                + fetched.heapBytes()
+                + cachedBytes
+                + (long) entries.size() * ENTRY_HEAP_BYTES
+                + (long) snapshotRefs.length * Long.BYTES;
+    }
+
+    public void flush() {
+        collect();
+        disk.flush();
+    }
+
+    public void saveVote(Vote next) {
+        long before = votePosition;
+        votePosition =
+                write(
+                        RecordHead.TERM,
+                        next.clockOffset,
+                        next.term,
+                        0,
+                        ReplicaCodec.write(
+                                out ->
+                                        ReplicaCodec.putList(
+                                                out, next.candidate, ReplicaId::write)));
+        vote = next;
+        if (before != 0) {
+            discard(before);
+        }
+        flush();
+    }
+
+    public void append(long index, int term, EntryHandle entry) {
+        EntryContent content = Objects.requireNonNull(entry.content);
+        try {
+            for (int i = 0; i < entry.attachments; i++) {
+                write(
+                        RecordHead.ATTACHMENT,
+                        Attachment.ref(index, i),
+                        content.attachments().get(i),
+                        attachments);
+            }
+            entry.position =
+                    write(
+                            RecordHead.ENTRY,
+                            index,
+                            term,
+                            entry.attachments << Byte.SIZE | entry.kind.ordinal(),
+                            content.body());
+        } catch (MpregException e) {
+            truncateFrom(index);
+            throw e;
+        }
+        entry.index = index;
+        entry.term = term;
+        entries.add(entry);
+        trimCache(CACHE_BYTES);
+        cached.add(entry);
+        long size = content.size();
+        cachedBytes += size;
+        bytesSinceSnapshot += size;
+    }
+
+    /** Drops the content of the oldest entries from the heap. */
+    public void trimCache(long limit) {
+        while (cachedBytes > limit) {
+            EntryHandle oldest = cached.remove();
+            cachedBytes -= Objects.requireNonNull(oldest.content).size();
+            oldest.content = null;
+        }
+    }
+
+    /** Removes the entries from an index on, the last one first. */
+    public void truncateFrom(long index) {
+        long from = Math.max(index, snapshotIndex + 1);
+        LongStream.Builder dead = LongStream.builder();
+        while (!entries.isEmpty() && entries.getLast().index >= from) {
+            dead.add(entries.removeLast().position);
+        }
+        discard(dead.build().toArray());
+        discard(attachments.remove(ref -> ref >= Attachment.ref(from, 0)));
+    }
+
+    /**
+     * Releases the entries up to an index of the snapshot, with the attachments that the snapshot
+     * does not need.
+     */
+    public void raiseFloor(long index) {
+        if (index > floor) {
+            floor = index;
+            LongStream.Builder dead = LongStream.builder();
+            while (!entries.isEmpty() && entries.getFirst().index <= index) {
+                dead.add(entries.removeFirst().position);
+            }
+            discard(dead.build().toArray());
+            discard(attachments.retain(snapshotRefs, Attachment.ref(index + 1, 0)));
+            collect();
+        }
+    }
+
+    public byte[] body(EntryHandle entry) {
+        return entry.content != null ? entry.content.body() : body(entry.position);
+    }
+
+    public EntryContent content(EntryHandle entry) {
+        if (entry.content != null) {
+            return entry.content;
+        }
+        List<Attachment> all = new ArrayList<>(entry.attachments);
+        long first = Attachment.ref(entry.index, 0);
+        for (Attachment one : read(LongStream.range(first, first + entry.attachments).toArray())) {
+            all.add(Objects.requireNonNull(one, "an attachment above the floor"));
+        }
+        return new EntryContent(entry.kind, body(entry.position), all);
+    }
+
+    public byte @Nullable [] summary(long ref) {
+        return attachments.summary(ref);
+    }
+
+    /** Reads attachments; an element is null if its attachment is gone. */
+    public @Nullable Attachment[] read(long[] refs) {
+        @Nullable Attachment[] found = new @Nullable Attachment[refs.length];
+        long[] positions = new long[refs.length];
+        Arrays.setAll(positions, i -> attachments.position(refs[i]));
+        if (refs.length > 1) {
+            disk.readTogether(positions, (i, record) -> found[i] = RecordHead.attachment(record));
+        }
+        for (int i = 0; i < refs.length; i++) {
+            if (found[i] == null && positions[i] != 0) {
+                found[i] = disk.read(positions[i]).map(RecordHead::attachment).orElse(null);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns the attachments of another replica's snapshot that are neither committed here nor
+     * fetched.
+     */
+    public long[] missing(long[] refs, long commitIndex) {
+        long uncommitted = Attachment.ref(commitIndex + 1, 0);
+        long[] missing =
+                Arrays.stream(refs)
+                        .filter(ref -> ref >= uncommitted && fetched.position(ref) == 0)
+                        .toArray();
+        if (missing.length > 0 && missing[0] < fetched.last()) {
+            // A new leader has an older snapshot than the one that was being fetched.
+            dropFetched();
+            return missing(refs, commitIndex);
+        }
+        return missing;
+    }
+
+    /** Stores the next of the {@link #missing} attachments. */
+    public void addFetched(long ref, Attachment attachment) {
+        write(RecordHead.FETCHED, ref, attachment, fetched);
+    }
+
+    private void dropFetched() {
+        discard(fetched.remove(any -> true));
+    }
+
+    /** Stores this replica's own snapshot, whose bytes begin with its {@link MachineImage}. */
+    public void saveSnapshot(long index, long[] refs, byte[] members, byte[] bytes) {
+        dropFetched();
+        writeSnapshot(index, refs, members, bytes, false);
+    }
+
+    /**
+     * Replaces the whole log with another replica's snapshot, of which no attachment is {@link
+     * #missing}.
+     */
+    public void installSnapshot(
+            long index, long[] refs, byte[] members, byte[] bytes, long commitIndex) {
+        if (missing(refs, commitIndex).length > 0) {
+            throw new IllegalStateException("snapshot " + index + " is incomplete");
+        }
+        writeSnapshot(index, refs, members, bytes, true);
+        truncateFrom(index + 1);
+        long uncommitted = Attachment.ref(commitIndex + 1, 0);
+        discard(attachments.remove(ref -> ref >= uncommitted));
+        discard(fetched.remove(ref -> ref < uncommitted || ref >= Attachment.ref(index + 1, 0)));
+        fetched.moveTo(attachments);
+        raiseFloor(index);
+    }
+
+    private void writeSnapshot(
+            long index, long[] refs, byte[] members, byte[] bytes, boolean received) {
+        int partBytes = Math.min(PART_BYTES, maxBytes());
+        int parts = (bytes.length + partBytes - 1) / partBytes;
+        long[] positions = new long[parts + 1];
+        try {
+            for (int i = 0; i < parts; i++) {
+                positions[i + 1] =
+                        write(
+                                RecordHead.SNAPSHOT_PART,
+                                index,
+                                i,
+                                0,
+                                Arrays.copyOfRange(
+                                        bytes,
+                                        i * partBytes,
+                                        Math.min(bytes.length, (i + 1) * partBytes)));
+            }
+            positions[0] = write(RecordHead.SNAPSHOT, index, parts, received ? 1 : 0, members);
+        } catch (MpregException e) {
+            discard(Arrays.stream(positions).filter(position -> position != 0).toArray());
+            throw e;
+        }
+        discard(snapshotPositions);
+        snapshotPositions = positions;
+        snapshotIndex = index;
+        snapshotRefs = refs;
+        // A large snapshot postpones the next, so that their cost stays a fraction of the log's.
+        bytesSinceSnapshot = -8L * bytes.length;
+    }
+
+    public byte[] snapshotMembers() {
+        return body(snapshotPositions[0]);
+    }
+
+    public byte[] snapshotBytes() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Arrays.stream(snapshotPositions).skip(1).forEach(part -> bytes.writeBytes(body(part)));
+        return bytes.toByteArray();
+    }
+
+    /** Removes the replica from the disk. Its identity goes first, which makes the rest garbage. */
+    public void delete() {
+        discard(identityPosition, votePosition);
+        discard(snapshotPositions);
+        snapshotIndex = 0;
+        truncateFrom(0);
+        dropFetched();
+        flush();
+    }
+
+    private byte[] body(long position) {
+        return RecordHead.body(disk.read(position).orElseThrow());
+    }
+
+    private void write(int type, long ref, Attachment attachment, AttachmentIndex into) {
+        collect();
+        byte[] header =
+                new RecordHead(identity.self().token(), ref, attachment.summaryLength(), 0)
+                        .toBytes(attachment.header());
+        into.add(
+                ref,
+                disk.append(type, header, attachment.body()),
+                Arrays.copyOf(attachment.header(), attachment.summaryLength()));
+    }
+
+    private long write(int type, long key, int number, int detail, byte[] body) {
+        collect();
+        return disk.append(
+                type,
+                new RecordHead(identity.self().token(), key, number, detail).toBytes(NOTHING),
+                body);
+    }
+
+    private void discard(long... positions) {
+        garbage.add(positions);
+    }
+
+    private void collect() {
+        while (!garbage.isEmpty()) {
+            disk.release(garbage.getFirst());
+            garbage.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.RaftEndpoint;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.state.FollowerState;
+import io.microraft.impl.state.LeaderState;
+import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.RaftMessage;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader's knowledge of its followers in one term: who answers, who is behind, and until when
+ * none of a majority votes for another.
+ *
+ * <p>Their responses pass through here, which corrects three habits of MicroRaft 0.9. It searches
+ * for the end of a follower's log with one round trip per entry. It takes entries below {@link
+ * ReplicaLog#floor} for present. And it commits on half of an even number of voters, which a change
+ * of members makes unsafe.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread; any thread may ask for the lease and the full
+ * node.
+ */
+final class Followers {
+    /** Shorter than the 2 s for which a follower refuses votes after a request. */
+    static final long LEASE_MS = 1_500;
+
+    private static final long SILENT_MS = 2_500;
+
+    private final Cluster cluster;
+    private final RaftNodeImpl node;
+    private final LeaderState leader;
+    private final ReplicaLog log;
+    private final long since;
+    private final Map<RaftEndpoint, Progress> progress = new HashMap<>();
+    private volatile long confirmedAt = -LEASE_MS;
+    private volatile Optional<String> fullNode = Optional.empty();
+
+    /** The commit index of the last tick, and of the one before. */
+    private long recentCommit;
+
+    private long earlierCommit;
+
+    private static final class Progress {
+        long heard;
+        long stamp = -LEASE_MS;
+        long stored;
+        long unknownSince = Long.MAX_VALUE;
+
+        /** The run of the follower's node that is in the view. */
+        Optional<Member> process;
+
+        /** False until that run has confirmed its log, which it may have lost. */
+        boolean verified;
+
+        boolean full;
+        boolean stopping;
+        @Nullable AppendEntriesSuccessResponse held;
+
+        Progress(long now, Optional<Member> process) {
+            this.process = process;
+            heard = now;
+        }
+    }
+
+    Followers(Cluster cluster, RaftNodeImpl node, ReplicaLog log) {
+        this.cluster = cluster;
+        this.node = node;
+        this.leader = node.state().leaderState();
+        this.log = log;
+        this.since = node.getClock().millis();
+    }
+
+    /** Notes a frame, and returns true if MicroRaft must not get it from the caller. */
+    boolean intercept(RaftFrame frame) {
+        RaftMessage message = frame.message();
+        FollowerState follower = leader.getFollowerStateOrNull(message.getSender());
+        if (follower == null || message.getTerm() != node.state().term()) {
+            return false;
+        }
+        Progress one = of(message.getSender());
+        one.heard = now();
+        one.unknownSince = Long.MAX_VALUE;
+        one.stopping = frame.stopping();
+        if (one.full != frame.full()) {
+            one.full = frame.full();
+            findFullNode();
+        }
+        if (frame.stamp() != 0) {
+            one.stamp = Math.max(one.stamp, frame.stamp());
+            confirmedAt = ofMajority(each -> each.stamp);
+        }
+        if (message instanceof AppendEntriesFailureResponse mismatch
+                && mismatch.getExpectedNextIndex() == follower.nextIndex()) {
+            continueAt(
+                    message.getSender(),
+                    mismatch.getFlowControlSequenceNumber(),
+                    Math.max(
+                            follower.matchIndex() + 1,
+                            Math.min(follower.nextIndex() - 1, frame.lastIndex() + 1)));
+            return true;
+        }
+        if (message instanceof AppendEntriesSuccessResponse success) {
+            one.verified = true;
+            one.stored = Math.max(one.stored, success.getLastLogIndex());
+            if (one.held == null || success.getLastLogIndex() >= one.held.getLastLogIndex()) {
+                one.held = success;
+            }
+            release();
+            return true;
+        }
+        return false;
+    }
+
+    /* With an even number of voters, a response waits until a true majority has its entries. */
+    private void release() {
+        for (RaftEndpoint member : node.state().remoteMembers()) {
+            Progress one = of(member);
+            AppendEntriesSuccessResponse success = one.held;
+            if (success == null) {
+                continue;
+            }
+            long index = success.getLastLogIndex();
+            if (node.state().votingMemberCount() % 2 == 0 && index > node.state().commitIndex()) {
+                if (index > ofMajority(each -> each.stored)) {
+                    continue;
+                }
+                node.state().log().flush();
+            }
+            one.held = null;
+            if (isGone(index + 1) && index > leader.getFollowerState(member).matchIndex()) {
+                continueAt(member, success.getFlowControlSequenceNumber(), index + 1);
+            } else {
+                node.handle(success);
+            }
+        }
+    }
+
+    private void continueAt(RaftEndpoint member, long flowNumber, long next) {
+        FollowerState follower = leader.getFollowerState(member);
+        follower.responseReceived(flowNumber, now());
+        follower.nextIndex(isGone(next) ? 1 : next);
+        node.sendAppendEntriesRequest(member);
+    }
+
+    /**
+     * Directs the followers whose next entries are gone to index 1, for which MicroRaft sends the
+     * snapshot.
+     */
+    void floorRaised() {
+        for (FollowerState follower : leader.getFollowerStates().values()) {
+            if (isGone(follower.nextIndex())) {
+                follower.nextIndex(1);
+            }
+        }
+    }
+
+    private boolean isGone(long next) {
+        return next - 1 <= log.floor() && next - 1 != log.snapshotIndex();
+    }
+
+    /**
+     * Returns the highest value that enough voters have reached to form a majority with the leader.
+     */
+    private long ofMajority(ToLongFunction<Progress> value) {
+        long[] values = new long[node.state().votingMemberCount()];
+        int count = 0;
+        for (RaftEndpoint voter : node.state().remoteVotingMembers()) {
+            values[count++] = value.applyAsLong(of(voter));
+        }
+        values[count] = Long.MAX_VALUE / 2;
+        Arrays.sort(values);
+        return values[(values.length - 1) / 2];
+    }
+
+    void tick() {
+        earlierCommit = recentCommit;
+        recentCommit = node.state().commitIndex();
+        progress.keySet().retainAll(node.state().remoteMembers());
+        node.state().remoteMembers().forEach(this::noticeReturn);
+        findFullNode();
+    }
+
+    /* MicroRaft would let a follower that is back in the view wait for up to 2 s. */
+    private void noticeReturn(RaftEndpoint member) {
+        Optional<Member> process = process(member);
+        if (!process.equals(of(member).process)) {
+            of(member).process = process;
+            of(member).verified = false;
+            leader.getFollowerState(member).resetRequestBackoff();
+        }
+    }
+
+    private void findFullNode() {
+        fullNode =
+                node.state().remoteMembers().stream()
+                        .filter(member -> of(member).full && answers(member))
+                        .map(member -> RaftMember.of(member).node())
+                        .findFirst();
+    }
+
+    Optional<String> fullNode() {
+        return fullNode;
+    }
+
+    boolean hasLease() {
+        return now() - confirmedAt < LEASE_MS;
+    }
+
+    boolean hasLostMajority() {
+        return now() - Math.max(since, confirmedAt) > SILENT_MS;
+    }
+
+    /** Notes that a member's node does not have it. */
+    void unknown(RaftEndpoint member) {
+        of(member).unknownSince = Math.min(of(member).unknownSince, now());
+    }
+
+    /**
+     * Returns whether a member's node has denied having it for longer than a new replica takes to
+     * arrive.
+     */
+    boolean isLost(RaftEndpoint member) {
+        return of(member).unknownSince < now() - SILENT_MS;
+    }
+
+    long silence(RaftEndpoint member) {
+        return member.equals(node.getLocalEndpoint()) ? 0 : now() - of(member).heard;
+    }
+
+    boolean answers(RaftEndpoint member) {
+        return silence(member) < SILENT_MS;
+    }
+
+    /** Returns whether a member answers and has the entries that were committed a moment ago. */
+    boolean isCurrent(RaftEndpoint member) {
+        return member.equals(node.getLocalEndpoint())
+                || (answers(member)
+                        && of(member).verified
+                        && of(member).stored >= Math.max(1, earlierCommit));
+    }
+
+    boolean isAnyCatchingUp() {
+        return node.state().remoteMembers().stream()
+                .anyMatch(
+                        member ->
+                                answers(member)
+                                        && !(isCurrent(member)
+                                                && node.state().isVotingMember(member)));
+    }
+
+    /** Returns the voters that could lead, the most recently heard first. */
+    Stream<RaftEndpoint> successors() {
+        return node.state().remoteVotingMembers().stream()
+                .filter(member -> isCurrent(member) && !of(member).stopping)
+                .sorted(Comparator.comparingLong(member -> -of(member).heard));
+    }
+
+    boolean hasWholeLog(RaftEndpoint member) {
+        return of(member).stored == node.state().log().lastLogOrSnapshotIndex();
+    }
+
+    private Progress of(RaftEndpoint member) {
+        return progress.computeIfAbsent(member, key -> new Progress(now(), process(key)));
+    }
+
+    private Optional<Member> process(RaftEndpoint member) {
+        return cluster.member(RaftMember.of(member).node());
+    }
+
+    private long now() {
+        return node.getClock().millis();
+    }
+}

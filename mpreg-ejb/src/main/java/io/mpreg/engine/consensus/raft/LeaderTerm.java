@@ -1,0 +1,231 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNodeStatus;
+import io.microraft.impl.RaftNodeImpl;
+import io.mpreg.engine.consensus.log.EntryHandle;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.Leadership;
+import io.mpreg.engine.consensus.spi.Placement;
+import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One term of a replica as leader: it feeds the machine's entries to MicroRaft, keeps the members,
+ * and hands over.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread, apart from the methods of {@link Leadership}.
+ */
+final class LeaderTerm implements Leadership {
+    /**
+     * The limit of uncommitted entries. Only full ones follow the first, so commands gather during
+     * a round trip.
+     */
+    private static final int MAX_UNCOMMITTED = 4;
+
+    /** The time for which a hand-over lets work in progress finish. */
+    private static final long PATIENCE_MS = 1_000;
+
+    private static final long HAND_OVER_MS = 3_000;
+    private static final long POLL_MS = 5;
+
+    final Followers followers;
+    final MembershipRules rules;
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final RaftNodeImpl node;
+    private final ReplicaLog log;
+    private final ReplicatedMachine machine;
+    private final Runnable onReady;
+    private final long clockOffset;
+    private boolean begun;
+    private boolean ready;
+    private boolean transferred;
+    private volatile boolean leaving;
+
+    LeaderTerm(
+            ReplicaHost host,
+            RaftNodeImpl node,
+            ReplicaLog log,
+            ReplicatedMachine machine,
+            Runnable onReady) {
+        this.node = node;
+        this.log = log;
+        this.machine = machine;
+        this.onReady = onReady;
+        this.clockOffset = log.vote().clockOffset();
+        this.followers = new Followers(host.cluster(), node, log);
+        this.rules = new MembershipRules(host, log.identity(), node, followers);
+    }
+
+    /** Lets the machine lead, once the first entry of the term is applied. */
+    void begin() {
+        if (!leaving) {
+            begun = true;
+            machine.lead(this);
+        }
+    }
+
+    void end() {
+        leaving = true;
+        try {
+            if (begun) {
+                machine.follow();
+            }
+        } finally {
+            ended.complete(null);
+        }
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    /** Replicates the entries that are due. */
+    void propose() {
+        while (begun && !ended.isDone() && uncommitted() < MAX_UNCOMMITTED) {
+            EntryContent entry = machine.nextEntry(uncommitted() > 0);
+            if (entry == null) {
+                return;
+            }
+            if (node.replicate(new EntryHandle(entry)).isCompletedExceptionally()) {
+                // No later entry may pass this one.
+                stepDown();
+            }
+        }
+    }
+
+    private long uncommitted() {
+        return node.state().log().lastLogOrSnapshotIndex() - node.state().commitIndex();
+    }
+
+    void tick(Placement placement) {
+        followers.tick();
+        if (followers.hasLostMajority()) {
+            stepDown();
+            return;
+        }
+        node.broadcastAppendEntriesRequest();
+        if (ready && !leaving && node.getStatus() == RaftNodeStatus.ACTIVE && !rules.isPlacing()) {
+            List<String> successors = rules.step(placement);
+            if (successors(successors::contains).findAny().isPresent()) {
+                handOver(successors::contains);
+            }
+        }
+    }
+
+    /** Ends the term in favour of one of some nodes, after the writes that are under way. */
+    void handOver(Predicate<String> eligible) {
+        if (!leaving) {
+            leaving = true;
+            continueHandOver(eligible, node.getClock().millis());
+        }
+    }
+
+    private void continueHandOver(Predicate<String> eligible, long began) {
+        if (ended.isDone()) {
+            return;
+        }
+        long passed = node.getClock().millis() - began;
+        boolean quiet = (!begun || machine.quiesce(passed < PATIENCE_MS)) && uncommitted() == 0;
+        if (passed > HAND_OVER_MS || (quiet && successors(eligible).findAny().isEmpty())) {
+            stepDown();
+            return;
+        }
+        if (quiet && !transferred) {
+            successors(eligible)
+                    .filter(followers::hasWholeLog)
+                    .findFirst()
+                    .ifPresent(
+                            next ->
+                                    transferred =
+                                            !node.transferLeadership(next)
+                                                    .isCompletedExceptionally());
+        }
+        node.getExecutor()
+                .schedule(() -> continueHandOver(eligible, began), POLL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private Stream<RaftEndpoint> successors(Predicate<String> eligible) {
+        return followers.successors().filter(voter -> eligible.test(RaftMember.of(voter).node()));
+    }
+
+    private void stepDown() {
+        if (!ended.isDone()) {
+            node.toFollower(node.state().term());
+        }
+    }
+
+    @Override
+    public void ready() {
+        node.getExecutor()
+                .submit(
+                        () -> {
+                            ready = true;
+                            onReady.run();
+                        });
+    }
+
+    @Override
+    public void resign(RuntimeException cause) {
+        node.getExecutor()
+                .submit(
+                        () -> {
+                            if (!ended.isDone()) {
+                                throw cause;
+                            }
+                        });
+    }
+
+    @Override
+    public void wake() {
+        node.getExecutor().submit(this::propose);
+    }
+
+    @Override
+    public boolean hasLease() {
+        return !leaving && followers.hasLease();
+    }
+
+    @Override
+    public List<String> nodes() {
+        return Stream.concat(
+                        Stream.of(node.getLocalEndpoint()),
+                        node.getCommittedMembers().getVotingMembers().stream())
+                .map(voter -> RaftMember.of(voter).node())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public Optional<String> fullNode() {
+        return log.isFull() ? Optional.of(log.identity().self().node()) : followers.fullNode();
+    }
+
+    @Override
+    public long clockOffset() {
+        return clockOffset;
+    }
+
+    @Override
+    public int maxBytes() {
+        return log.maxBytes();
+    }
+
+    @Override
+    public byte @Nullable [] summary(long ref) {
+        return log.summary(ref);
+    }
+
+    @Override
+    public @Nullable Attachment[] read(long[] refs) {
+        return log.read(refs);
+    }
+}

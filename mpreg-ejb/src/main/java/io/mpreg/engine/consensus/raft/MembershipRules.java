@@ -1,0 +1,230 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.MembershipChangeMode;
+import io.microraft.Ordered;
+import io.microraft.RaftEndpoint;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.report.RaftGroupMembers;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.consensus.log.EntryHandle;
+import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.Placement;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import java.lang.System.Logger;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The leader's steps from the present members of a group to the wanted ones. Each step follows from
+ * the committed state, so a new leader continues where the last one stopped.
+ *
+ * <pre>
+ * the first condition that holds               step
+ * a member's node has lost it                  remove it
+ * the learner is not wanted                    remove it
+ * there are too many voters                    remove an unwanted one; hand over if it leads
+ * the learner is current                       remove an unwanted, silent voter, or promote
+ * a wanted node has no replica                 add a learner there
+ * a placement is reached                       hand over to its leader, or end it
+ * </pre>
+ */
+final class MembershipRules {
+    private static final Logger LOG = System.getLogger(MembershipRules.class.getName());
+
+    /** The silence after which a replica that is being filled is given up. */
+    private static final long LEARNER_SILENCE_MS = 30_000;
+
+    private final ReplicaHost host;
+    private final ReplicaIdentity identity;
+    private final RaftNodeImpl node;
+    private final Followers followers;
+    private CompletableFuture<?> placing = CompletableFuture.completedFuture(null);
+
+    MembershipRules(
+            ReplicaHost host, ReplicaIdentity identity, RaftNodeImpl node, Followers followers) {
+        this.host = host;
+        this.identity = identity;
+        this.node = node;
+        this.followers = followers;
+    }
+
+    /**
+     * Takes the next step, and returns the nodes to one of which the leadership is to go first;
+     * usually none.
+     */
+    List<String> step(Placement placement) {
+        Collection<RaftEndpoint> members = node.getCommittedMembers().getMembers();
+        Collection<RaftEndpoint> voters = node.getCommittedMembers().getVotingMembers();
+        boolean placed = !placement.nodes().isEmpty();
+        if (!placed
+                && members.size() == identity.size()
+                && voters.size() == identity.size()
+                && members.stream().allMatch(followers::answers)) {
+            return List.of();
+        }
+        List<String> wanted = placed ? placement.nodes() : wanted(members, voters);
+        Optional<RaftEndpoint> lost = members.stream().filter(followers::isLost).findFirst();
+        Optional<RaftEndpoint> learner =
+                members.stream().filter(member -> !voters.contains(member)).findFirst();
+        Optional<RaftEndpoint> unwanted =
+                voters.stream()
+                        .filter(voter -> !wanted.contains(nodeOf(voter)))
+                        .max(Comparator.comparingLong(followers::silence));
+        Optional<String> vacant =
+                wanted.stream()
+                        .filter(
+                                name ->
+                                        members.stream()
+                                                .noneMatch(member -> nodeOf(member).equals(name)))
+                        .findFirst();
+        if (lost.isPresent()) {
+            remove(lost.get(), "its node has lost the data");
+        } else if (learner.isPresent()
+                && (isGone(learner.get()) || !wanted.contains(nodeOf(learner.get())))) {
+            remove(learner.get(), "it is silent or no longer wanted");
+        } else if (placed
+                && (vacant.filter(name -> host.cluster().member(name).isEmpty()).isPresent()
+                        || voters.stream()
+                                .anyMatch(
+                                        voter ->
+                                                isGone(voter) && wanted.contains(nodeOf(voter))))) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "replica group {0} stops moving to {1}, because one of these nodes is away",
+                    identity.group(),
+                    wanted);
+            place(Placement.NONE);
+        } else if (voters.size() > identity.size()) {
+            if (unwanted.orElseThrow().equals(node.getLocalEndpoint())) {
+                return wanted;
+            }
+            remove(unwanted.get(), "it has been replaced");
+        } else if (learner.isPresent()) {
+            if (followers.isCurrent(learner.get())) {
+                unwanted.filter(
+                                voter ->
+                                        voters.size() == identity.size()
+                                                && !followers.answers(voter))
+                        .ifPresentOrElse(
+                                voter -> remove(voter, "it is silent and has been replaced"),
+                                () ->
+                                        change(
+                                                learner.get(),
+                                                MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER,
+                                                "has caught up"));
+            }
+        } else if (vacant.isPresent()) {
+            add(vacant.get());
+        } else if (placed) {
+            if (followers
+                    .successors()
+                    .anyMatch(voter -> nodeOf(voter).equals(placement.leader()))) {
+                return List.of(placement.leader());
+            }
+            place(Placement.NONE);
+        }
+        return List.of();
+    }
+
+    /* A member that is gone stays wanted while no other node could take its place. */
+    private List<String> wanted(Collection<RaftEndpoint> members, Collection<RaftEndpoint> voters) {
+        List<String> present = members.stream().map(MembershipRules::nodeOf).toList();
+        Set<String> wanted = new LinkedHashSet<>();
+        members.stream()
+                .filter(member -> !isGone(member))
+                .sorted(
+                        Comparator.<RaftEndpoint, Boolean>comparing(
+                                        member -> !voters.contains(member))
+                                .thenComparingLong(followers::silence))
+                .forEach(member -> wanted.add(nodeOf(member)));
+        host.nodesByLoad().get().stream()
+                .filter(name -> !present.contains(name))
+                .forEach(wanted::add);
+        wanted.addAll(present);
+        return wanted.stream().limit(identity.size()).toList();
+    }
+
+    private boolean isGone(RaftEndpoint member) {
+        long limit =
+                node.state().isVotingMember(member)
+                        ? host.replaceAfter().toMillis()
+                        : LEARNER_SILENCE_MS;
+        return limit > 0 && !followers.answers(member) && followers.silence(member) > limit;
+    }
+
+    /** Replicates a placement. */
+    CompletableFuture<?> place(Placement placement) {
+        placing =
+                node.replicate(
+                        new EntryHandle(
+                                new EntryContent(
+                                        EntryContent.Kind.PLACEMENT,
+                                        ReplicaCodec.write(placement::write),
+                                        List.of())));
+        return placing;
+    }
+
+    boolean isPlacing() {
+        return !placing.isDone();
+    }
+
+    /* The node is asked once. If that fails, the learner counts as lost and gets a new token. */
+    private void add(String name) {
+        ReplicaId id = new ReplicaId(name, host.tokens().getAsLong());
+        change(new RaftMember(id), MembershipChangeMode.ADD_LEARNER, "is being filled")
+                .thenAccept(
+                        added ->
+                                host.cluster()
+                                        .member(name)
+                                        .ifPresent(
+                                                member ->
+                                                        host.cluster()
+                                                                .ask(
+                                                                        member,
+                                                                        Lane.REPLICATION,
+                                                                        ConsensusFrames.JOIN,
+                                                                        new ReplicaIdentity(
+                                                                                        identity
+                                                                                                .group(),
+                                                                                        id,
+                                                                                        added
+                                                                                                .getCommitIndex(),
+                                                                                        identity
+                                                                                                .founders())
+                                                                                .toBytes(),
+                                                                        ConsensusFrames.TIMEOUT)));
+    }
+
+    private void remove(RaftEndpoint member, String reason) {
+        List<RaftEndpoint> rest =
+                node.getCommittedMembers().getVotingMembers().stream()
+                        .filter(voter -> !voter.equals(member))
+                        .toList();
+        if (rest.size() > 1
+                && rest.stream().filter(followers::isCurrent).count() > rest.size() / 2) {
+            change(member, MembershipChangeMode.REMOVE_MEMBER, "is removed, because " + reason);
+        }
+    }
+
+    private CompletableFuture<Ordered<RaftGroupMembers>> change(
+            RaftEndpoint member, MembershipChangeMode mode, String event) {
+        LOG.log(
+                Logger.Level.INFO,
+                "the replica of group {0} on node ''{1}'' {2}",
+                identity.group(),
+                nodeOf(member),
+                event);
+        return node.changeMembership(member, mode, node.getCommittedMembers().getLogIndex());
+    }
+
+    private static String nodeOf(RaftEndpoint member) {
+        return RaftMember.of(member).node();
+    }
+}

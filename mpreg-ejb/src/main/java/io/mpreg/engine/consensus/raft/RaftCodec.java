@@ -1,0 +1,290 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.RaftModelFactory;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.impl.DefaultRaftModelFactory;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.InstallSnapshotResponse;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.TriggerLeaderElectionRequest;
+import io.microraft.model.message.VoteRequest;
+import io.microraft.model.message.VoteResponse;
+import io.mpreg.engine.consensus.log.EntryHandle;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** The encoding of MicroRaft's messages, entries and member lists. */
+final class RaftCodec {
+    static final RaftModelFactory MODELS = new DefaultRaftModelFactory();
+
+    /** The size after which a request takes no further entry. */
+    private static final int REQUEST_BYTES = 1 << 20;
+
+    private static final int APPEND = 1;
+    private static final int APPENDED = 2;
+    private static final int MISMATCH = 3;
+    private static final int SNAPSHOT = 4;
+    private static final int SNAPSHOT_WANTED = 5;
+    private static final int PRE_VOTE = 6;
+    private static final int PRE_VOTED = 7;
+    private static final int VOTE = 8;
+    private static final int VOTED = 9;
+    private static final int TAKE_OVER = 10;
+
+    private RaftCodec() {}
+
+    static void write(BinaryWriter out, RaftMessage message, ReplicaLog log) {
+        out.number(message.getTerm());
+        if (message instanceof AppendEntriesRequest m) {
+            out.octet(APPEND)
+                    .number(m.getFlowControlSequenceNumber())
+                    .number(m.getPreviousLogTerm())
+                    .number(m.getPreviousLogIndex())
+                    .number(m.getCommitIndex());
+            for (LogEntry entry : m.getLogEntries()) {
+                if (out.size() > REQUEST_BYTES) {
+                    break;
+                }
+                log.content(handle(entry))
+                        .write(out.number(entry.getIndex()).number(entry.getTerm()));
+            }
+            out.number(0);
+        } else if (message instanceof AppendEntriesSuccessResponse m) {
+            out.octet(APPENDED)
+                    .number(m.getFlowControlSequenceNumber())
+                    .number(m.getLastLogIndex());
+        } else if (message instanceof AppendEntriesFailureResponse m) {
+            out.octet(MISMATCH)
+                    .number(m.getFlowControlSequenceNumber())
+                    .number(m.getExpectedNextIndex());
+        } else if (message instanceof InstallSnapshotRequest m) {
+            out.octet(SNAPSHOT)
+                    .number(m.getFlowControlSequenceNumber())
+                    .number(m.getSnapshotIndex());
+            ReplicaCodec.putBytes(out, members(m.getSnapshotTerm(), m.getGroupMembersView()));
+            ReplicaCodec.putBytes(
+                    out, m.getSnapshotChunk() == null ? new byte[0] : log.snapshotBytes());
+        } else if (message instanceof InstallSnapshotResponse m) {
+            out.octet(SNAPSHOT_WANTED)
+                    .number(m.getFlowControlSequenceNumber())
+                    .number(m.getSnapshotIndex());
+        } else if (message instanceof PreVoteRequest m) {
+            out.octet(PRE_VOTE).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+        } else if (message instanceof PreVoteResponse m) {
+            out.octet(PRE_VOTED).octet(m.isGranted() ? 1 : 0);
+        } else if (message instanceof VoteRequest m) {
+            out.octet(VOTE)
+                    .number(m.getLastLogTerm())
+                    .number(m.getLastLogIndex())
+                    .octet(m.isSticky() ? 1 : 0);
+        } else if (message instanceof VoteResponse m) {
+            out.octet(VOTED).octet(m.isGranted() ? 1 : 0);
+        } else {
+            TriggerLeaderElectionRequest m = (TriggerLeaderElectionRequest) message;
+            out.octet(TAKE_OVER).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+        }
+    }
+
+    static RaftMessage read(BinaryReader in, String group, RaftEndpoint from) {
+        int term = (int) in.number();
+        int type = in.octet();
+        return switch (type) {
+            case APPEND ->
+                    MODELS.createAppendEntriesRequestBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setFlowControlSequenceNumber(in.number())
+                            .setPreviousLogTerm((int) in.number())
+                            .setPreviousLogIndex(in.number())
+                            .setCommitIndex(in.number())
+                            .setLogEntries(entries(in))
+                            .build();
+            case APPENDED ->
+                    MODELS.createAppendEntriesSuccessResponseBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setFlowControlSequenceNumber(in.number())
+                            .setLastLogIndex(in.number())
+                            .build();
+            case MISMATCH ->
+                    MODELS.createAppendEntriesFailureResponseBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setFlowControlSequenceNumber(in.number())
+                            .setExpectedNextIndex(in.number())
+                            .build();
+            case SNAPSHOT -> snapshot(in, group, from, term);
+            case SNAPSHOT_WANTED ->
+                    MODELS.createInstallSnapshotResponseBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setFlowControlSequenceNumber(in.number())
+                            .setSnapshotIndex(in.number())
+                            .build();
+            case PRE_VOTE ->
+                    MODELS.createPreVoteRequestBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setLastLogTerm((int) in.number())
+                            .setLastLogIndex(in.number())
+                            .build();
+            case PRE_VOTED ->
+                    MODELS.createPreVoteResponseBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setGranted(in.octet() != 0)
+                            .build();
+            case VOTE ->
+                    MODELS.createVoteRequestBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setLastLogTerm((int) in.number())
+                            .setLastLogIndex(in.number())
+                            .setSticky(in.octet() != 0)
+                            .build();
+            case VOTED ->
+                    MODELS.createVoteResponseBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setGranted(in.octet() != 0)
+                            .build();
+            case TAKE_OVER ->
+                    MODELS.createTriggerLeaderElectionRequestBuilder()
+                            .setGroupId(group)
+                            .setSender(from)
+                            .setTerm(term)
+                            .setLastLogTerm((int) in.number())
+                            .setLastLogIndex(in.number())
+                            .build();
+            default -> throw ReplicaCodec.unknown("message type", type);
+        };
+    }
+
+    private static RaftMessage snapshot(
+            BinaryReader in, String group, RaftEndpoint from, int term) {
+        long flow = in.number();
+        long index = in.number();
+        byte[] members = ReplicaCodec.bytes(in);
+        byte[] bytes = ReplicaCodec.bytes(in);
+        SnapshotChunk chunk = chunk(index, members, new SnapshotHandle(bytes, true));
+        return MODELS.createInstallSnapshotRequestBuilder()
+                .setGroupId(group)
+                .setSender(from)
+                .setTerm(term)
+                .setFlowControlSequenceNumber(flow)
+                .setSenderLeader(true)
+                .setSnapshotIndex(index)
+                .setSnapshotTerm(chunk.getTerm())
+                .setGroupMembersView(chunk.getGroupMembersView())
+                .setTotalSnapshotChunkCount(1)
+                .setSnapshotChunk(bytes.length == 0 ? null : chunk)
+                .setSnapshottedMembers(List.of(from))
+                .build();
+    }
+
+    private static List<LogEntry> entries(BinaryReader in) {
+        List<LogEntry> entries = new ArrayList<>();
+        for (long index = in.number(); index != 0; index = in.number()) {
+            int term = (int) in.number();
+            EntryContent content = EntryContent.read(in);
+            entries.add(entry(index, term, new EntryHandle(content), content.body()));
+        }
+        return entries;
+    }
+
+    static LogEntry entry(long index, int term, EntryHandle handle, byte[] body) {
+        Object operation = handle;
+        if (handle.kind() == EntryContent.Kind.MEMBERS) {
+            BinaryReader in = ReplicaCodec.read(body);
+            operation =
+                    MODELS.createUpdateRaftGroupMembersOpBuilder()
+                            .setMembers(endpoints(in))
+                            .setVotingMembers(endpoints(in))
+                            .setMode(MembershipChangeMode.valueOf(in.text()))
+                            .setEndpoint(new RaftMember(ReplicaId.read(in)))
+                            .build();
+        }
+        return MODELS.createLogEntryBuilder()
+                .setIndex(index)
+                .setTerm(term)
+                .setOperation(operation)
+                .build();
+    }
+
+    static EntryHandle handle(LogEntry entry) {
+        if (!(entry.getOperation() instanceof UpdateRaftGroupMembersOp change)) {
+            return (EntryHandle) entry.getOperation();
+        }
+        byte[] body =
+                ReplicaCodec.write(
+                        out -> {
+                            putEndpoints(out, change.getMembers());
+                            putEndpoints(out, change.getVotingMembers());
+                            RaftMember.of(change.getEndpoint())
+                                    .write(out.text(change.getMode().name()));
+                        });
+        return new EntryHandle(new EntryContent(EntryContent.Kind.MEMBERS, body, List.of()));
+    }
+
+    /** Encodes the term and the members of a snapshot. */
+    static byte[] members(int term, RaftGroupMembersView view) {
+        return ReplicaCodec.write(
+                out -> {
+                    putEndpoints(out.number(term).number(view.getLogIndex()), view.getMembers());
+                    putEndpoints(out, view.getVotingMembers());
+                });
+    }
+
+    static SnapshotChunk chunk(long index, byte[] members, SnapshotHandle handle) {
+        BinaryReader in = ReplicaCodec.read(members);
+        return MODELS.createSnapshotChunkBuilder()
+                .setIndex(index)
+                .setTerm((int) in.number())
+                .setGroupMembersView(view(in.number(), endpoints(in), endpoints(in)))
+                .setSnapshotChunkCount(1)
+                .setOperation(handle)
+                .build();
+    }
+
+    static RaftGroupMembersView view(
+            long index, List<RaftEndpoint> members, List<RaftEndpoint> voters) {
+        return MODELS.createRaftGroupMembersViewBuilder()
+                .setLogIndex(index)
+                .setMembers(members)
+                .setVotingMembers(voters)
+                .build();
+    }
+
+    private static void putEndpoints(BinaryWriter out, Collection<RaftEndpoint> all) {
+        ReplicaCodec.putList(out, RaftMember.ids(all), ReplicaId::write);
+    }
+
+    private static List<RaftEndpoint> endpoints(BinaryReader in) {
+        return RaftMember.endpoints(ReplicaCodec.list(in, ReplicaId::read));
+    }
+}

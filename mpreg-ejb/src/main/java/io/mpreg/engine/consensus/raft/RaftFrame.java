@@ -1,0 +1,49 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.RaftMessage;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+
+/**
+ * A message between replicas, with the sender's condition.
+ *
+ * @param full true if the sender's disk is full
+ * @param stopping true if the sender's node is stopping
+ * @param stamp the leader's monotonic time of a request, which the response returns; 0 for none
+ * @param groupTime the group's wall clock at the sender
+ * @param lastIndex the end of the sender's log
+ */
+record RaftFrame(
+        boolean full,
+        boolean stopping,
+        long stamp,
+        long groupTime,
+        long lastIndex,
+        RaftMessage message) {
+    void write(BinaryWriter out, ReplicaLog log) {
+        out.octet((full ? 1 : 0) | (stopping ? 2 : 0))
+                .number(stamp)
+                .number(groupTime)
+                .number(lastIndex);
+        RaftCodec.write(out, message, log);
+    }
+
+    static RaftFrame read(BinaryReader in, String group, ReplicaId from) {
+        int flags = in.octet();
+        return new RaftFrame(
+                (flags & 1) != 0,
+                (flags & 2) != 0,
+                in.number(),
+                in.number(),
+                in.number(),
+                RaftCodec.read(in, group, new RaftMember(from)));
+    }
+
+    static boolean isFromLeader(RaftMessage message) {
+        return message instanceof AppendEntriesRequest || message instanceof InstallSnapshotRequest;
+    }
+}

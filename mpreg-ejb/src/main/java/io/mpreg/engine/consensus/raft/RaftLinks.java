@@ -1,0 +1,143 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.RaftEndpoint;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.transport.Transport;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * MicroRaft's transport over the frames of the cluster. It also carries the group's clock. Used by
+ * the replica's thread.
+ */
+final class RaftLinks implements Transport {
+    /** The pause between heartbeats. MicroRaft would send one after each commit. */
+    private static final long HEARTBEAT_GAP_MS = 100;
+
+    /** Smaller differences between clocks are not corrected. */
+    private static final long CLOCK_TOLERANCE_MS = 2_000;
+
+    private final ReplicaHost host;
+    private final ReplicaLog log;
+    private final RaftClock clock;
+    private final Supplier<RaftNodeImpl> node;
+    private final long campaignsFrom;
+    private final Map<String, Long> lastSent = new HashMap<>();
+    private BinaryWriter buffer = new BinaryWriter();
+    private long echo;
+    private int clockTerm;
+    boolean stopping;
+
+    /** Creates links that let the replica start no election before {@code campaignsFrom}. */
+    RaftLinks(
+            ReplicaHost host,
+            ReplicaLog log,
+            RaftClock clock,
+            Supplier<RaftNodeImpl> node,
+            long campaignsFrom) {
+        this.host = host;
+        this.log = log;
+        this.clock = clock;
+        this.node = node;
+        this.campaignsFrom = campaignsFrom;
+    }
+
+    /** Passes a frame to MicroRaft, whose response to the leader returns the frame's stamp. */
+    void deliver(RaftFrame frame) {
+        RaftMessage message = frame.message();
+        echo =
+                RaftFrame.isFromLeader(message) && message.getTerm() >= node.get().state().term()
+                        ? frame.stamp()
+                        : 0;
+        if (echo != 0) {
+            followClock(frame);
+        }
+        try {
+            node.get().handle(message);
+        } finally {
+            echo = 0;
+        }
+    }
+
+    /* A delayed frame shows an earlier time, so within a term only a later one counts. */
+    private void followClock(RaftFrame frame) {
+        ReplicaLog.Vote vote = log.vote();
+        long offset = frame.groupTime() - host.platform().clock().millis();
+        long change = offset - vote.clockOffset();
+        boolean first = clockTerm != frame.message().getTerm();
+        clockTerm = frame.message().getTerm();
+        if (change > CLOCK_TOLERANCE_MS || (first && change < -CLOCK_TOLERANCE_MS)) {
+            log.saveVote(
+                    new ReplicaLog.Vote(
+                            vote.term(),
+                            vote.candidate(),
+                            Math.abs(offset) <= CLOCK_TOLERANCE_MS ? 0 : offset));
+        }
+    }
+
+    @Override
+    public void send(RaftEndpoint target, RaftMessage message) {
+        ReplicaId to = RaftMember.of(target);
+        long now = clock.millis();
+        Member member =
+                isWithheld(to, message, now) ? null : host.cluster().member(to.node()).orElse(null);
+        if (member == null) {
+            return;
+        }
+        lastSent.put(to.node(), now);
+        buffer.clear();
+        buffer.begin(0).number(to.token()).number(log.identity().self().token());
+        new RaftFrame(
+                        log.isFull(),
+                        stopping,
+                        RaftFrame.isFromLeader(message) ? now : echo,
+                        host.platform().clock().millis() + log.vote().clockOffset(),
+                        node.get().state().log().lastLogOrSnapshotIndex(),
+                        message)
+                .write(buffer, log);
+        buffer.end();
+        if (host.cluster()
+                        .send(
+                                member,
+                                Lane.REPLICATION,
+                                ConsensusFrames.RAFT,
+                                buffer.array(),
+                                0,
+                                buffer.size())
+                == SendResult.FULL) {
+            // MicroRaft repeats a request that gets no response.
+            host.dropped().increment();
+        }
+    }
+
+    private boolean isWithheld(ReplicaId to, RaftMessage message, long now) {
+        if (message instanceof AppendEntriesRequest request) {
+            return request.getFlowControlSequenceNumber() == 0
+                    && now - lastSent.getOrDefault(to.node(), 0L) < HEARTBEAT_GAP_MS;
+        }
+        return message instanceof InstallSnapshotRequest request
+                ? !request.isSenderLeader()
+                : message instanceof PreVoteRequest && (stopping || now < campaignsFrom);
+    }
+
+    /** Frees the buffer, which has the size of the largest frame. */
+    void trim() {
+        buffer = new BinaryWriter();
+    }
+
+    @Override
+    public boolean isReachable(RaftEndpoint endpoint) {
+        return host.cluster().member(RaftMember.of(endpoint).node()).isPresent();
+    }
+}

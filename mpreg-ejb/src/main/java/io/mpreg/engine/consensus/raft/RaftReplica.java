@@ -1,0 +1,164 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.Placement;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import io.mpreg.wire.bin.BinaryReader;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's replica of a group. After a failure it starts again from its log.
+ *
+ * <p><b>Threads.</b> Thread-safe. Only {@link #start} and {@link #fetch} block.
+ */
+public final class RaftReplica {
+    private static final Logger LOG = System.getLogger(RaftReplica.class.getName());
+
+    /** Held, because the logging system forgets the level of a logger that nobody refers to. */
+    private static final java.util.logging.Logger LIBRARY_LOG =
+            java.util.logging.Logger.getLogger("io.microraft");
+
+    private static final long INBOX_BYTES = 16 << 20;
+    private static final int FRAME_OVERHEAD = 256;
+    private static final int MAX_DOUBLINGS = 6;
+
+    private final ReplicaHost host;
+    private final ReplicaLog log;
+    private final ReplicatedMachine machine;
+    private final ReplicaThread thread;
+    private final AtomicLong inbox = new AtomicLong();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private @Nullable RaftRun run;
+    private int failures;
+
+    public RaftReplica(ReplicaHost host, ReplicaLog log, ReplicatedMachine machine) {
+        this.host = host;
+        this.log = log;
+        this.machine = machine;
+        this.thread = new ReplicaThread(host.platform(), host.cluster().allowsThreads());
+        if (LIBRARY_LOG.getLevel() == null) {
+            // MicroRaft warns of every round of an election.
+            LIBRARY_LOG.setLevel(java.util.logging.Level.SEVERE);
+        }
+    }
+
+    public ReplicaIdentity identity() {
+        return log.identity();
+    }
+
+    /**
+     * Restores the machine on the calling thread, and starts the replica. It must be the first
+     * call.
+     */
+    public void start(Runnable register) {
+        thread.executeHere(
+                () -> {
+                    register.run();
+                    restart();
+                });
+    }
+
+    private void restart() {
+        try {
+            run = new RaftRun(host, log, machine, thread, this::failed);
+            run.start();
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void failed(Throwable cause) {
+        run = null;
+        Duration pause = Duration.ofSeconds(1L << Math.min(failures++, MAX_DOUBLINGS));
+        LOG.log(
+                Logger.Level.ERROR,
+                "MPREG-3001: the replica of group "
+                        + identity().group()
+                        + " has failed, and starts again in "
+                        + pause.toSeconds()
+                        + " s",
+                cause);
+        host.platform().timers().schedule(pause, () -> thread.execute(this::restart));
+    }
+
+    /** Handles a frame of a given size, or drops it if too many wait. */
+    public void receive(ReplicaId from, BinaryReader in, int size) {
+        if (inbox.get() > INBOX_BYTES) {
+            host.dropped().increment();
+            return;
+        }
+        RaftFrame frame = RaftFrame.read(in, identity().group(), from);
+        long weight = (long) size + FRAME_OVERHEAD;
+        inbox.addAndGet(weight);
+        thread.execute(
+                () -> {
+                    inbox.addAndGet(-weight);
+                    if (run != null) {
+                        run.receive(frame);
+                    }
+                });
+    }
+
+    /** Reports that the node of another member does not have it. */
+    public void unknown(ReplicaId member) {
+        thread.execute(
+                () -> {
+                    if (run != null) {
+                        run.unknown(member);
+                    }
+                });
+    }
+
+    /** Answers a request for attachments. */
+    public byte[] fetch(BinaryReader request) {
+        return SnapshotFetch.answer(log, request);
+    }
+
+    /** Replicates a placement; the result is false unless this replica leads until that is done. */
+    public CompletableFuture<Boolean> place(Placement placement) {
+        return CompletableFuture.supplyAsync(
+                        () ->
+                                Optional.ofNullable(run)
+                                        .flatMap(now -> now.place(placement))
+                                        .orElseThrow(),
+                        thread)
+                .thenCompose(stored -> stored.thenApply(any -> true))
+                .exceptionally(failure -> false);
+    }
+
+    /** Hands over the leadership, if the replica has it, and seeks it no more. */
+    public CompletableFuture<Void> leave() {
+        return CompletableFuture.completedFuture(true)
+                .thenComposeAsync(
+                        any -> run == null ? CompletableFuture.completedFuture(null) : run.leave(),
+                        thread);
+    }
+
+    /** Stops the replica, and deletes its data if it is {@code removed} from its group. */
+    public CompletableFuture<Void> close(boolean removed) {
+        thread.execute(
+                () -> {
+                    thread.stop();
+                    try {
+                        if (run != null) {
+                            run.stop();
+                        }
+                        machine.close(removed);
+                        if (removed) {
+                            log.delete();
+                        }
+                        closed.complete(null);
+                    } catch (RuntimeException e) {
+                        closed.completeExceptionally(e);
+                    }
+                });
+        return closed;
+    }
+}

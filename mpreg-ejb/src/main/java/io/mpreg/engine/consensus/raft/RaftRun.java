@@ -1,0 +1,373 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.RaftConfig;
+import io.microraft.RaftNode;
+import io.microraft.RaftNodeStatus;
+import io.microraft.RaftRole;
+import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.report.RaftGroupMembers;
+import io.microraft.statemachine.StateMachine;
+import io.mpreg.engine.consensus.log.EntryHandle;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.consensus.spi.Placement;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import io.mpreg.wire.bin.BinaryReader;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One MicroRaft node on a replica's log, from its start until the replica stops or fails.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread, so MicroRaft's operations run within their
+ * calls.
+ */
+final class RaftRun implements StateMachine, RaftNodeExecutor {
+    private static final Logger LOG = System.getLogger(RaftRun.class.getName());
+    private static final long LEADER_TIMEOUT_MS = 2_000;
+    private static final int TICK_MS = 150;
+    private static final RaftConfig CONFIG =
+            RaftConfig.newBuilder()
+                    .setLeaderElectionTimeoutMillis(400)
+                    .setLeaderHeartbeatPeriodSecs(1)
+                    .setLeaderHeartbeatTimeoutSecs(LEADER_TIMEOUT_MS / 1_000)
+                    .setCommitCountToTakeSnapshot(16_384)
+                    .setMaxPendingLogEntryCount(1_024)
+                    .setAppendEntriesRequestBatchSize(512)
+                    .setTransferSnapshotsFromFollowersEnabled(false)
+                    .build();
+
+    private final ReplicaHost host;
+    private final ReplicaLog log;
+    private final ReplicatedMachine machine;
+    private final Executor thread;
+    private final Consumer<Throwable> onFailure;
+    private final Random random;
+    private final RaftStorage storage;
+    private final RaftLinks links;
+    private final RaftNodeImpl node;
+    private final SnapshotFetch fetch;
+    private final SnapshotSchedule snapshots;
+    private @Nullable LeaderTerm leading;
+    private @Nullable GroupStatus announced;
+    private @Nullable Throwable failure;
+    private Placement placement = Placement.NONE;
+    private long booked;
+    private long lastIndexAtTick;
+    private boolean stopped;
+
+    RaftRun(
+            ReplicaHost host,
+            ReplicaLog log,
+            ReplicatedMachine machine,
+            Executor thread,
+            Consumer<Throwable> onFailure) {
+        this.host = host;
+        this.log = log;
+        this.machine = machine;
+        this.thread = thread;
+        this.onFailure = onFailure;
+        ReplicaIdentity identity = log.identity();
+        boolean fresh = log.vote().term() == 0;
+        // MicroRaft takes time 0 for the last heartbeat, so a restarted replica keeps a lease that
+        // it may have given.
+        RaftClock clock =
+                new RaftClock(host.platform().clock()::nanos, fresh ? LEADER_TIMEOUT_MS : 1);
+        boolean firstLeader = fresh && identity.founders().get(0).equals(identity.self());
+        random = new Random(host.tokens().getAsLong());
+        storage = new RaftStorage(log, machine, () -> node().state().commitIndex());
+        links =
+                new RaftLinks(
+                        host,
+                        log,
+                        clock,
+                        this::node,
+                        firstLeader ? 0 : clock.millis() + LEADER_TIMEOUT_MS);
+        node =
+                (RaftNodeImpl)
+                        RaftNode.newBuilder()
+                                .setGroupId(identity.group())
+                                .setConfig(CONFIG)
+                                .setRestoredState(storage.restore())
+                                .setStore(storage)
+                                .setTransport(links)
+                                .setStateMachine(this)
+                                .setExecutor(this)
+                                .setRaftNodeReportListener(report -> changed())
+                                .setRandom(random)
+                                .setClock(clock)
+                                .build();
+        fetch = new SnapshotFetch(host.cluster(), log, node, links);
+        snapshots = new SnapshotSchedule(log, machine);
+    }
+
+    private RaftNodeImpl node() {
+        return node;
+    }
+
+    void start() {
+        step(
+                () -> {
+                    if (log.snapshotIndex() == 0) {
+                        machine.restore(null);
+                    }
+                    node.start().join();
+                    log.entries().stream()
+                            .filter(entry -> entry.index() > node.state().lastApplied())
+                            .forEach(storage::preview);
+                    tick();
+                });
+    }
+
+    void receive(RaftFrame frame) {
+        step(
+                () -> {
+                    if (leading == null || !leading.followers.intercept(frame)) {
+                        fetch.deliver(frame);
+                    }
+                });
+    }
+
+    void unknown(ReplicaId member) {
+        if (leading != null) {
+            leading.followers.unknown(new RaftMember(member));
+        }
+    }
+
+    /** Replicates a placement; empty unless this replica leads. */
+    Optional<CompletableFuture<?>> place(Placement wanted) {
+        return Optional.ofNullable(leading).map(term -> term.rules.place(wanted));
+    }
+
+    /** Gives up the leadership for good; the result completes when the replica does not lead. */
+    CompletableFuture<Void> leave() {
+        links.stopping = true;
+        LeaderTerm term = leading;
+        if (term == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        step(() -> term.handOver(any -> true));
+        return term.ended;
+    }
+
+    void stop() {
+        stopped = true;
+        changed();
+        book(0);
+    }
+
+    /**
+     * Runs a task, then the work that it has made due. Any failure ends this run, since the state
+     * is then unknown.
+     */
+    private void step(Runnable task) {
+        if (stopped) {
+            return;
+        }
+        try {
+            task.run();
+            if (leading != null) {
+                leading.propose();
+            }
+            if (node.getStatus() == RaftNodeStatus.TERMINATED) {
+                throw new IllegalStateException("MicroRaft has stopped");
+            }
+            snapshots.run(node, leading == null ? null : leading.followers);
+        } catch (RuntimeException | Error e) {
+            failure = failure == null ? e : failure;
+        }
+        Throwable cause = failure;
+        if (cause != null) {
+            stop();
+            onFailure.accept(cause);
+        }
+    }
+
+    private void tick() {
+        // The jitter keeps two followers from campaigning at once.
+        schedule(this::tick, TICK_MS + (long) random.nextInt(TICK_MS), TimeUnit.MILLISECONDS);
+        if (leading != null && links.stopping) {
+            // The replica has won an election that began before the stop.
+            leading.handOver(any -> true);
+        }
+        if (leading != null) {
+            leading.tick(placement);
+        } else if (node.state().role() == RaftRole.FOLLOWER
+                && node.state().leader() != null
+                && node.isLeaderHeartbeatTimeoutElapsed()) {
+            // MicroRaft itself looks only once a second.
+            node.leader(null);
+            node.runPreVote();
+        }
+        long lastIndex = node.state().log().lastLogOrSnapshotIndex();
+        if (lastIndex == lastIndexAtTick) {
+            log.trimCache(0);
+            links.trim();
+        }
+        lastIndexAtTick = lastIndex;
+        book(log.heapBytes());
+        announce();
+    }
+
+    private void book(long bytes) {
+        if (bytes > booked) {
+            host.memory().add(bytes - booked);
+        } else {
+            host.memory().release(booked - bytes);
+        }
+        booked = bytes;
+    }
+
+    /** Follows a change of MicroRaft's role, members or snapshot. */
+    private void changed() {
+        boolean leads =
+                !stopped
+                        && node.state().role() == RaftRole.LEADER
+                        && node.getStatus() != RaftNodeStatus.TERMINATED;
+        LeaderTerm term = leading;
+        if (term == null) {
+            leading = leads ? new LeaderTerm(host, node, log, machine, this::announce) : null;
+        } else if (leads) {
+            term.followers.floorRaised();
+        } else {
+            leading = null;
+            try {
+                announce();
+            } finally {
+                term.end();
+            }
+        }
+    }
+
+    private void announce() {
+        LeaderTerm term = leading;
+        RaftGroupMembers members = node.getCommittedMembers();
+        boolean leads = term != null && term.isReady();
+        List<String> behind =
+                term == null
+                        ? List.of()
+                        : members.getMembers().stream()
+                                .filter(
+                                        member ->
+                                                !term.followers.isCurrent(member)
+                                                        || !members.getVotingMembers()
+                                                                .contains(member))
+                                .map(member -> RaftMember.of(member).node())
+                                .toList();
+        GroupStatus status =
+                new GroupStatus(
+                        log.identity().group(),
+                        log.identity().size(),
+                        node.state().term(),
+                        leads,
+                        members.getLogIndex(),
+                        RaftMember.ids(members.getMembers()),
+                        behind,
+                        placement);
+        if (leads != (announced != null && announced.leading())) {
+            LOG.log(
+                    Logger.Level.INFO,
+                    "this node {0} replica group {1} in term {2}",
+                    leads ? "leads" : "no longer leads",
+                    status.id(),
+                    status.term());
+        }
+        if (!status.equals(announced)) {
+            announced = status;
+            host.announcements().accept(status);
+        }
+    }
+
+    /* MicroRaft would log a failure of the machine and go on, with a state that differs from the other replicas'. */
+    private void change(Runnable action) {
+        try {
+            if (failure == null) {
+                action.run();
+            }
+        } catch (RuntimeException | Error e) {
+            failure = e;
+        }
+    }
+
+    @Override
+    public Object runOperation(long index, Object operation) {
+        change(() -> apply(index, (EntryHandle) operation));
+        return operation;
+    }
+
+    private void apply(long index, EntryHandle entry) {
+        machine.apply(index, entry.kind() == EntryContent.Kind.COMMANDS ? log.body(entry) : null);
+        if (entry.kind() == EntryContent.Kind.PLACEMENT) {
+            placement = Placement.read(ReplicaCodec.read(log.body(entry)));
+            announce();
+        } else if (entry.kind() == EntryContent.Kind.NEW_TERM
+                && leading != null
+                && entry.term() == node.state().term()) {
+            leading.begin();
+        }
+    }
+
+    @Override
+    public void takeSnapshot(long index, Consumer<Object> chunks) {
+        change(
+                () ->
+                        chunks.accept(
+                                new SnapshotHandle(
+                                        ReplicaCodec.write(
+                                                out -> {
+                                                    machine.snapshot().write(out);
+                                                    placement.write(out);
+                                                }),
+                                        false)));
+        if (failure != null) {
+            throw new IllegalStateException("the state machine has failed", failure);
+        }
+    }
+
+    @Override
+    public void installSnapshot(long index, List<Object> chunks) {
+        change(
+                () -> {
+                    BinaryReader in = ReplicaCodec.read(log.snapshotBytes());
+                    machine.restore(MachineImage.read(in));
+                    placement = Placement.read(in);
+                });
+    }
+
+    @Override
+    public Object getNewTermOperation() {
+        return new EntryHandle(
+                new EntryContent(EntryContent.Kind.NEW_TERM, new byte[0], List.of()));
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public void submit(Runnable task) {
+        thread.execute(() -> step(task));
+    }
+
+    @Override
+    public void schedule(Runnable task, long delay, TimeUnit unit) {
+        host.platform()
+                .timers()
+                .schedule(Duration.ofNanos(unit.toNanos(delay)), () -> submit(task));
+    }
+}

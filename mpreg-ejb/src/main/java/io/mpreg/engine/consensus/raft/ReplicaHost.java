@@ -1,0 +1,31 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.time.Platform;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The services of a node for its replicas.
+ *
+ * @param replaceAfter the silence after which a replica is replaced; zero for never
+ * @param tokens gives positive random numbers
+ * @param nodesByLoad gives the nodes of the view, the one with the fewest replicas first
+ * @param announcements receives each change of a replica's status
+ * @param dropped counts the frames that met a full lane or inbox
+ */
+public record ReplicaHost(
+        Cluster cluster,
+        Platform platform,
+        MemoryAccount memory,
+        Duration replaceAfter,
+        LongSupplier tokens,
+        Supplier<List<String>> nodesByLoad,
+        Consumer<GroupStatus> announcements,
+        LongAdder dropped) {}

@@ -1,0 +1,80 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Worker;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread of one replica. It is not one of the node's workers, because listeners wait for it and
+ * busy workers would cause elections. In a simulation it borrows the workers.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ReplicaThread implements Executor {
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final int TASKS_PER_TURN = 1024;
+
+    private final AtomicReference<@Nullable Runnable> turn = new AtomicReference<>();
+    private final @Nullable Worker worker;
+    private final SerialExecutor<Runnable> serial;
+    private volatile boolean stopped;
+
+    ReplicaThread(Platform platform, boolean dedicated) {
+        Worker own = dedicated ? Worker.of(platform.threads(), this::work) : null;
+        worker = own;
+        Executor executor =
+                own == null
+                        ? platform.workers()
+                        : task -> {
+                            turn.set(task);
+                            own.wake();
+                        };
+        // Frames are bounded before they become tasks, and each other source has few tasks at a
+        // time.
+        serial =
+                new SerialExecutor<>(
+                        executor,
+                        TASKS_PER_TURN,
+                        Integer.MAX_VALUE,
+                        new SerialExecutor.Handler<>() {});
+        if (own != null) {
+            own.start();
+        }
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        serial.offer(task);
+    }
+
+    /** Runs a task on the calling thread if no other one runs. */
+    void executeHere(Runnable task) {
+        serial.offerHere(task);
+    }
+
+    /** Drops the waiting tasks, and ends the thread after the running one. */
+    void stop() {
+        serial.close();
+        stopped = true;
+        if (worker != null) {
+            worker.wake();
+        }
+    }
+
+    private void work() {
+        while (!stopped) {
+            Runnable next = turn.getAndSet(null);
+            if (next != null) {
+                next.run();
+            } else {
+                Objects.requireNonNull(worker)
+                        .await(() -> !stopped && turn.get() == null, Duration.ZERO, IDLE);
+            }
+        }
+    }
+}

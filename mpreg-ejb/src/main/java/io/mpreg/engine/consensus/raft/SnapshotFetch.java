@@ -1,0 +1,169 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a snapshot back from MicroRaft until this replica has its attachments. Only the missing
+ * ones travel, and they still count when the leader moves on to a later snapshot.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread.
+ */
+final class SnapshotFetch {
+    private static final int MAX_REFS = 2048;
+    private static final int REPLY_BYTES = 1 << 20;
+    private static final int READ_TOGETHER = 32;
+    private static final int SMALL_BYTES = 8 << 10;
+
+    private final Cluster cluster;
+    private final ReplicaLog log;
+    private final RaftNodeImpl node;
+    private final RaftLinks links;
+    private @Nullable RaftFrame held;
+    private long[] missing = new long[0];
+    private int next;
+    private boolean asking;
+
+    SnapshotFetch(Cluster cluster, ReplicaLog log, RaftNodeImpl node, RaftLinks links) {
+        this.cluster = cluster;
+        this.log = log;
+        this.node = node;
+        this.links = links;
+    }
+
+    /** Delivers a frame, or holds it if it has a snapshot with missing attachments. */
+    void deliver(RaftFrame frame) {
+        if (frame.message() instanceof InstallSnapshotRequest request
+                && request.getSnapshotChunk() != null
+                && isNeeded(request)) {
+            missing =
+                    log.missing(
+                            ((SnapshotHandle) request.getSnapshotChunk().getOperation()).refs(log),
+                            node.state().commitIndex());
+            next = 0;
+            held = missing.length > 0 ? frame : null;
+            if (held != null) {
+                ask(frame);
+                return;
+            }
+        }
+        links.deliver(frame);
+    }
+
+    private boolean isNeeded(InstallSnapshotRequest request) {
+        return request.getTerm() >= node.state().term()
+                && request.getSnapshotIndex() > node.state().commitIndex()
+                && !node.isSnapshotMatchingLog(
+                        request.getSnapshotIndex(), request.getSnapshotTerm());
+    }
+
+    private void ask(RaftFrame frame) {
+        ReplicaId leader = RaftMember.of(frame.message().getSender());
+        Optional<Member> member = cluster.member(leader.node());
+        if (asking || member.isEmpty() || log.isFull()) {
+            return;
+        }
+        asking = true;
+        long[] refs = Arrays.copyOfRange(missing, next, Math.min(missing.length, next + MAX_REFS));
+        byte[] request =
+                ReplicaCodec.write(
+                        out -> {
+                            out.number(leader.token()).number(refs.length);
+                            Arrays.stream(refs).forEach(out::number);
+                        });
+        var unused =
+                cluster.ask(
+                                member.get(),
+                                Lane.BULK,
+                                ConsensusFrames.FETCH,
+                                request,
+                                ConsensusFrames.TIMEOUT)
+                        .whenComplete(
+                                (reply, failure) ->
+                                        node.getExecutor()
+                                                .submit(
+                                                        () ->
+                                                                received(
+                                                                        refs,
+                                                                        failure == null
+                                                                                ? ReplicaCodec.list(
+                                                                                        ReplicaCodec
+                                                                                                .read(
+                                                                                                        reply),
+                                                                                        Attachment
+                                                                                                ::read)
+                                                                                : List.of())));
+    }
+
+    private void received(long[] refs, List<Attachment> found) {
+        asking = false;
+        RaftFrame frame = held;
+        if (frame == null || found.isEmpty()) {
+            // The leader offers its snapshot again.
+            held = null;
+            return;
+        }
+        for (int i = 0; i < found.size() && next < missing.length; i++) {
+            if (refs[i] == missing[next]) {
+                log.addFetched(missing[next++], found.get(i));
+            }
+        }
+        if (next < missing.length) {
+            ask(frame);
+            log.flush();
+        } else {
+            held = null;
+            deliver(frame);
+        }
+    }
+
+    /**
+     * Answers a request with its first attachments, up to a size or to one that is gone. Any thread
+     * may call it.
+     */
+    static byte[] answer(ReplicaLog log, BinaryReader request) {
+        long[] refs =
+                ReplicaCodec.list(request, BinaryReader::number).stream()
+                        .mapToLong(Long::longValue)
+                        .toArray();
+        return ReplicaCodec.write(
+                out -> ReplicaCodec.putList(out, read(log, refs), Attachment::write));
+    }
+
+    private static List<Attachment> read(ReplicaLog log, long[] refs) {
+        List<Attachment> found = new ArrayList<>();
+        long bytes = 0;
+        while (found.size() < refs.length && bytes < REPLY_BYTES) {
+            int count =
+                    bytes < (long) found.size() * SMALL_BYTES
+                            ? Math.min(found.size(), READ_TOGETHER)
+                            : 1;
+            for (Attachment one :
+                    log.read(
+                            Arrays.copyOfRange(
+                                    refs,
+                                    found.size(),
+                                    Math.min(refs.length, found.size() + count)))) {
+                if (one == null) {
+                    return found;
+                }
+                found.add(one);
+                bytes += one.size();
+            }
+        }
+        return found;
+    }
+}

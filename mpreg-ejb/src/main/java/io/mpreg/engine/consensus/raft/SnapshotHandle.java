@@ -1,0 +1,32 @@
+package io.mpreg.engine.consensus.raft;
+
+import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import org.jspecify.annotations.Nullable;
+
+/** The single chunk of a snapshot: its bytes until they are stored, afterwards nothing. */
+final class SnapshotHandle {
+    /** True if it comes from the leader. */
+    final boolean received;
+
+    private byte @Nullable [] bytes;
+
+    SnapshotHandle(byte @Nullable [] bytes, boolean received) {
+        this.bytes = bytes;
+        this.received = received;
+    }
+
+    /** Returns the bytes. MicroRaft refers to no stored snapshot but the last. */
+    byte[] bytes(ReplicaLog log) {
+        return bytes != null ? bytes : log.snapshotBytes();
+    }
+
+    long[] refs(ReplicaLog log) {
+        return MachineImage.read(ReplicaCodec.read(bytes(log))).refs();
+    }
+
+    void stored() {
+        bytes = null;
+    }
+}

@@ -1,0 +1,56 @@
+package io.mpreg.engine.consensus.spi;
+
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.List;
+
+/**
+ * A group as one of its replicas announces it.
+ *
+ * @param size the number of replicas that it should have
+ * @param leading true if the announcing node serves as its leader
+ * @param membersIndex the log index of the committed members
+ * @param members the voters, and a replica that is being filled
+ * @param behind the nodes that are silent or catching up; only a leader knows them
+ */
+public record GroupStatus(
+        String id,
+        int size,
+        int term,
+        boolean leading,
+        long membersIndex,
+        List<ReplicaId> members,
+        List<String> behind,
+        Placement moving) {
+    /** Returns the nodes of the members, sorted. */
+    public List<String> nodes() {
+        return members.stream().map(ReplicaId::node).sorted().toList();
+    }
+
+    /** Returns the nodes that the group has after its move, if it makes one. */
+    public List<String> target() {
+        return moving.nodes().isEmpty() ? nodes() : moving.nodes();
+    }
+
+    public byte[] toBytes() {
+        return ReplicaCodec.write(
+                out -> {
+                    out.number(size).number(term).octet(leading ? 1 : 0).number(membersIndex);
+                    ReplicaCodec.putList(out, members, ReplicaId::write);
+                    ReplicaCodec.putList(out, behind, (node, to) -> to.text(node));
+                    moving.write(out);
+                });
+    }
+
+    public static GroupStatus of(String id, byte[] bytes) {
+        BinaryReader in = ReplicaCodec.read(bytes);
+        return new GroupStatus(
+                id,
+                (int) in.number(),
+                (int) in.number(),
+                in.octet() != 0,
+                in.number(),
+                ReplicaCodec.list(in, ReplicaId::read),
+                ReplicaCodec.list(in, BinaryReader::text),
+                Placement.read(in));
+    }
+}

@@ -1,0 +1,52 @@
+package io.mpreg.engine.consensus.spi;
+
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.RecordSink;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import java.util.Optional;
+
+/**
+ * The records of all replicas of a node. Appends and releases become durable in their order.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every method may block, and fails with an {@link
+ * io.mpreg.api.MpregException}.
+ */
+public interface ReplicaDisk extends AutoCloseable {
+    /** Returns whether the disk has ever been opened. */
+    boolean exists();
+
+    /** Opens the disk, creating it if necessary, and replays its records in any order. */
+    void open(ReplayListener replay);
+
+    /**
+     * Appends a record, even into the reserve of a full disk, and returns a position that is valid
+     * until its release.
+     */
+    long append(int type, byte[] header, byte[] body);
+
+    /** Releases records in the given order. It is safe to repeat. */
+    void release(long[] positions);
+
+    /** Returns when all earlier appends and releases are on stable storage. */
+    void flush();
+
+    /** Reads a record; empty if it is released. */
+    Optional<JournalRecord> read(long position);
+
+    /** Reads those of several records for which that is cheaper than single reads. */
+    default void readTogether(long[] positions, RecordSink into) {}
+
+    /** Returns whether only the reserve is left. */
+    boolean isFull();
+
+    int maxRecordBytes();
+
+    /** Returns the status of the journal, if one is open. */
+    default Optional<JournalStatus> status() {
+        return Optional.empty();
+    }
+
+    @Override
+    void close();
+}

@@ -1,0 +1,147 @@
+package io.mpreg.engine.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.ReplayListener;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+
+/**
+ * A replicas' disk on the heap. A crash keeps the flushed operations and any number of the
+ * following ones.
+ */
+public final class HeapDisk implements ReplicaDisk {
+    private final Map<Long, JournalRecord> current = new HashMap<>();
+    private final Map<Long, JournalRecord> durable = new HashMap<>();
+    private final List<Runnable> unflushed = new ArrayList<>();
+    private final int recordBytes;
+    private long positions;
+    private long flushes;
+    private long operationsLeft = Long.MAX_VALUE;
+    private Runnable onPowerLoss = () -> {};
+
+    private boolean failing;
+    private long capacity = Long.MAX_VALUE;
+
+    /** Creates a disk whose record limit is also the interval of snapshots. */
+    public HeapDisk(int recordBytes) {
+        this.recordBytes = recordBytes;
+    }
+
+    public synchronized void failing(boolean fails) {
+        failing = fails;
+    }
+
+    public synchronized void capacity(long bytes) {
+        capacity = bytes;
+    }
+
+    /** Stores nothing after some further operations, and then runs an action. */
+    public synchronized void losePowerAfter(int operations, Runnable action) {
+        operationsLeft = operations;
+        onPowerLoss = action;
+    }
+
+    /** Returns the disk as the next start finds it. */
+    public synchronized HeapDisk afterCrash(Random random) {
+        unflushed.subList(0, random.nextInt(unflushed.size() + 1)).forEach(Runnable::run);
+        HeapDisk next = new HeapDisk(recordBytes);
+        next.current.putAll(durable);
+        next.durable.putAll(durable);
+        next.positions = positions;
+
+        return next;
+    }
+
+    public synchronized long liveBytes() {
+        return current.values().stream()
+                .mapToLong(one -> one.header().remaining() + one.body().remaining())
+                .sum();
+    }
+
+    public synchronized long flushes() {
+        return flushes;
+    }
+
+    private boolean hasPower() {
+        if (failing) {
+            throw MpregException.of(ErrorCode.STORAGE, "the disk has failed");
+        }
+        if (--operationsLeft == -1) {
+            onPowerLoss.run();
+        }
+        return operationsLeft >= 0;
+    }
+
+    @Override
+    public synchronized boolean exists() {
+        return positions > 0;
+    }
+
+    @Override
+    public synchronized void open(ReplayListener replay) {
+        current.values().forEach(replay::record);
+    }
+
+    @Override
+    public synchronized long append(int type, byte[] header, byte[] body) {
+        assertThat(header.length + body.length).isLessThanOrEqualTo(recordBytes);
+        long position = ++positions;
+        JournalRecord record =
+                new JournalRecord(
+                        position, position, type, ByteBuffer.wrap(header), ByteBuffer.wrap(body));
+        if (hasPower()) {
+            unflushed.add(() -> durable.put(position, record));
+        }
+        current.put(position, record);
+
+        return position;
+    }
+
+    @Override
+    public synchronized void release(long[] dead) {
+        boolean stored = hasPower();
+        for (long position : dead) {
+            current.remove(position);
+            if (stored) {
+                unflushed.add(() -> durable.remove(position));
+            }
+        }
+    }
+
+    @Override
+    public synchronized void flush() {
+        flushes++;
+        if (hasPower()) {
+            unflushed.forEach(Runnable::run);
+            unflushed.clear();
+        }
+    }
+
+    @Override
+    public synchronized Optional<JournalRecord> read(long position) {
+        return Optional.ofNullable(current.get(position));
+    }
+
+    @Override
+    public synchronized boolean isFull() {
+        return capacity != Long.MAX_VALUE && liveBytes() > capacity;
+    }
+
+    @Override
+    public int maxRecordBytes() {
+        return recordBytes;
+    }
+
+    @Override
+    public void close() {}
+}
