@@ -702,6 +702,36 @@ export class Mpreg {
     return (await this.request("route.policy.remove", { policy })).removed;
   }
 
+  /** @returns {Promise<any[]>} the groups of replicas, each with its nodes and queues */
+  async replicaGroups() {
+    return (await this.request("cluster.replicas")).groups;
+  }
+
+  /**
+   * Moves a replicated queue, with the other queues of its group.
+   * @param {string} queue
+   * @param {string[]} nodes
+   * @param {string} [leader]
+   * @returns {Promise<string>} the group
+   */
+  async placeReplicas(queue, nodes, leader) {
+    return (await this.request("cluster.replicas.place", { queue, nodes, leader })).group;
+  }
+
+  /**
+   * Moves all replicas of a node to other nodes.
+   * @param {string} node
+   * @returns {Promise<number>} the number of groups that move
+   */
+  async replaceReplicas(node) {
+    return (await this.request("cluster.replicas.replace", { node })).moving;
+  }
+
+  /** @returns {Promise<number>} the number of groups whose nodes or leader change */
+  async rebalanceReplicas() {
+    return (await this.request("cluster.replicas.rebalance")).moving;
+  }
+
   /** @returns {Promise<any[]>} the node's policies, in the order of evaluation */
   async routePolicies() {
     return (await this.request("route.policies")).policies;

@@ -49,6 +49,7 @@ class ArchitectureTest {
                             "io.mpreg.concurrent..",
                             "org.jspecify..",
                             "org.jgrapht..",
+                            "io.microraft..",
                             "com.github.benmanes.caffeine..",
                             "org.HdrHistogram..");
 
@@ -60,6 +61,15 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.mpreg.api.cdi..", "io.mpreg.client..");
+
+    @ArchTest
+    static final ArchRule onlyItsAdapterKnowsMicroRaft =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.mpreg.engine.consensus.raft")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("io.microraft..");
 
     @ArchTest
     static final ArchRule enginePackagesFormNoCycle =

@@ -4,6 +4,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
@@ -51,6 +52,13 @@ public interface MpregClient {
 
     /** Returns the client that sends to queues and consumes from them. */
     QueueClient queues();
+
+    /** Returns the replicas of the cluster's queues. */
+    default ReplicaClient replicas() {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node has no replicated queues; upgrade the node");
+    }
 
     /**
      * Returns the client of a cache region. The first write creates the region.

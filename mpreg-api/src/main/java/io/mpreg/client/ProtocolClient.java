@@ -9,6 +9,7 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
@@ -26,6 +27,7 @@ import io.mpreg.client.link.Connector;
 import io.mpreg.client.monitor.RemoteMonitor;
 import io.mpreg.client.queue.QueueFrames;
 import io.mpreg.client.queue.RemoteQueues;
+import io.mpreg.client.queue.RemoteReplicas;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.client.route.RemoteFederation;
@@ -130,6 +132,11 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public TransactionClient transactions() {
         return new RemoteTransactions(connection);
+    }
+
+    @Override
+    public ReplicaClient replicas() {
+        return new RemoteReplicas(connection);
     }
 
     @Override

@@ -205,13 +205,13 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     /**
-     * Stops the node: connections first, then the systems, then storage. All confirmed writes are
-     * on stable storage when this method returns.
+     * Stops the node: leaderships first, then connections, then the systems, then storage. All
+     * confirmed writes are on stable storage when this method returns.
      */
     @Override
     public void close() {
         stopping = true;
-        Shutdown.closeAll(List.of(sessions, systems));
+        Shutdown.closeAll(List.<AutoCloseable>of(systems.replicas()::leave, sessions, systems));
     }
 
     private SessionClient sessionClient(Caller caller) {

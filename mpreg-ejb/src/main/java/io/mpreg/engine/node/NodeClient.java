@@ -7,6 +7,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
@@ -97,6 +98,11 @@ final class NodeClient implements SessionClient {
     @Override
     public void disconnected() {
         transactions.disconnected();
+    }
+
+    @Override
+    public ReplicaClient replicas() {
+        return systems.replicas().client(permissions);
     }
 
     @Override

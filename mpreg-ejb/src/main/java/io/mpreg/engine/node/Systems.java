@@ -6,6 +6,8 @@ import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.consensus.JournalDisk;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -18,6 +20,7 @@ import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.route.PolicyBook;
@@ -56,6 +59,8 @@ final class Systems implements AutoCloseable {
     private final QueueStore store;
     private final DurableStore durables;
     private final QueueEngine queues;
+    private final ReplicaDisk replicaDisk;
+    private final QueueReplicas replicas;
     private final CacheEngine cache;
     private final TransactionEngine transactions;
 
@@ -126,6 +131,17 @@ final class Systems implements AutoCloseable {
                                     monitor,
                                     store,
                                     memory));
+            replicaDisk =
+                    stores.flatMap(NodeStores::replicas)
+                            .orElse(
+                                    new JournalDisk(
+                                            settings.data().resolve("replicas"),
+                                            settings.journal(),
+                                            platform));
+            replicas = track(new QueueReplicas());
+            if (cluster.isPresent()) {
+                replicas.start(queues, cluster.get(), replicaDisk, monitor::gauge);
+            }
             durables = stores.isPresent() ? stores.get().durables() : durables(settings);
             exchange =
                     track(
@@ -268,6 +284,10 @@ final class Systems implements AutoCloseable {
         return exchange;
     }
 
+    QueueReplicas replicas() {
+        return replicas;
+    }
+
     QueueEngine queues() {
         return queues;
     }
@@ -286,7 +306,10 @@ final class Systems implements AutoCloseable {
     }
 
     Stream<JournalStatus> journals() {
-        return Stream.of(journal().flatMap(JournalStore::status), LazyDurables.status(durables))
+        return Stream.of(
+                        journal().flatMap(JournalStore::status),
+                        LazyDurables.status(durables),
+                        replicaDisk.status())
                 .flatMap(Optional::stream);
     }
 

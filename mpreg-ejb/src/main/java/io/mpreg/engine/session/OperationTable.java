@@ -4,6 +4,7 @@ import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.ClusterOperations;
 import io.mpreg.engine.session.admin.FederationOperations;
 import io.mpreg.engine.session.admin.MonitorOperations;
+import io.mpreg.engine.session.admin.ReplicaOperations;
 import io.mpreg.engine.session.admin.RouteOperations;
 import io.mpreg.engine.session.admin.SecurityOperations;
 import io.mpreg.engine.session.cache.CacheOperations;
@@ -61,6 +62,7 @@ final class OperationTable {
         SessionOperations.operations(all.on(Function.identity()));
         TopicOperations.operations(all.on(SessionHandlers::topics));
         QueueOperations.operations(all.on(SessionHandlers::session));
+        ReplicaOperations.operations(all.on(handlers -> handlers.session().client().replicas()));
         ConsumerOperations.operations(all.on(SessionHandlers::consumers));
         TransactionOperations.operations(all.on(SessionHandlers::transactions));
         CallOperations.operations(all.on(handlers -> handlers.session().client().rpc()));

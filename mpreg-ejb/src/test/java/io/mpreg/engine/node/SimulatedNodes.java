@@ -6,6 +6,8 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.test.UnsavedDurables;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -30,7 +33,7 @@ public final class SimulatedNodes implements AutoCloseable {
     private final Path data;
     private final UnaryOperator<NodeSettings> change;
     private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
-    private Supplier<Optional<NodeStores>> stores = Optional::empty;
+    private Function<String, Optional<NodeStores>> stores = id -> Optional.empty();
 
     public SimulatedNodes(long seed, Path data) {
         this(seed, data, settings -> settings);
@@ -44,7 +47,18 @@ public final class SimulatedNodes implements AutoCloseable {
 
     /** Gives the nodes that start from now on empty stores on the heap: no files and no threads. */
     public SimulatedNodes inMemory() {
-        stores = () -> Optional.of(new NodeStores(new MemoryStore(), new UnsavedDurables()));
+        return inMemory(id -> new HeapDisk(1 << 20));
+    }
+
+    /** Works like {@link #inMemory()}, with a disk for the replicas of each node that starts. */
+    public SimulatedNodes inMemory(Function<String, ReplicaDisk> replicas) {
+        stores =
+                id ->
+                        Optional.of(
+                                new NodeStores(
+                                        new MemoryStore(),
+                                        new UnsavedDurables(),
+                                        Optional.of(replicas.apply(id))));
         return this;
     }
 
@@ -71,7 +85,7 @@ public final class SimulatedNodes implements AutoCloseable {
                 new LocalNode(
                         change.apply(settings),
                         group.platform(),
-                        stores.get(),
+                        stores.apply(id),
                         Optional.of(group)));
         return node(id);
     }

@@ -12,6 +12,7 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
@@ -61,6 +62,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     @Override
     public TopicClient topics() {
         return topics;
+    }
+
+    @Override
+    public ReplicaClient replicas() {
+        return new InjectedReplicas(node);
     }
 
     @Override

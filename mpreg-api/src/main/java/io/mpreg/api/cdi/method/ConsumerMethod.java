@@ -38,6 +38,7 @@ record ConsumerMethod(
         MethodGuard guard,
         MethodSignature signature,
         MpregConsumer annotation,
+        DeclaredQueues declared,
         ConsumerTransaction transaction)
         implements ServedMethod {
 
@@ -65,7 +66,7 @@ record ConsumerMethod(
     /** Starts a consumer, and creates the queue if it is missing. */
     private Consumer consume(
             QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
-        DeclaredQueues.apply(annotation, queues);
+        declared.apply(annotation, queues);
         try {
             return queues.consume(spec, type, listener);
         } catch (MpregRequestException e) {

@@ -2,8 +2,10 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.Millis;
@@ -13,10 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The queue settings on an application's {@link MpregConsumer} annotations. <b>Not</b> thread-safe.
+ * The queue settings on an application's {@link MpregConsumer} annotations. One thread adds them
+ * all before any is applied.
  */
 final class DeclaredQueues {
     private static final System.Logger LOG = System.getLogger(DeclaredQueues.class.getName());
@@ -30,14 +35,18 @@ final class DeclaredQueues {
     private final Map<Setting, Declaration> declared = new HashMap<>();
 
     /** Checks the settings of an annotation, also against earlier ones for the same queue. */
-    void add(MpregConsumer annotation, String method) {
+    void add(MpregConsumer annotation, @Nullable MpregReplicas replicas, String method) {
         maxRunTime(annotation);
-        QueueSpec spec = spec(annotation);
+        QueueSpec spec =
+                spec(
+                        annotation,
+                        replicas == null ? OptionalInt.empty() : OptionalInt.of(replicas.value()));
         BiConsumer<String, Object> declare =
                 (name, value) ->
                         declare(new Setting(spec.name(), name), new Declaration(value, method));
         spec.maxRetries().ifPresent(value -> declare.accept("maxRetries", value));
         spec.maxDepth().ifPresent(value -> declare.accept("maxDepth", value));
+        spec.replicas().ifPresent(value -> declare.accept("replicas", value));
         spec.ackTimeout().ifPresent(value -> declare.accept("ackTimeout", value));
         spec.backoff().ifPresent(value -> declare.accept("backoff", value));
         spec.duplicates().ifPresent(value -> declare.accept("dedupe", value));
@@ -62,21 +71,38 @@ final class DeclaredQueues {
     }
 
     /** Gives the queue the annotation's settings, if it has any. */
-    static void apply(MpregConsumer annotation, QueueClient queues) {
-        QueueSpec spec = spec(annotation);
+    void apply(MpregConsumer annotation, QueueClient queues) {
+        // Any method of the queue may be the one that creates it.
+        Declaration replicas = declared.get(new Setting(annotation.queue(), "replicas"));
+        QueueSpec spec =
+                spec(
+                        annotation,
+                        replicas == null
+                                ? OptionalInt.empty()
+                                : OptionalInt.of((Integer) replicas.value));
         if (spec.equals(QueueSpec.named(spec.name()))) {
             return;
         }
         Optional<QueueInfo> existing = queues.info(spec.name());
+        QueueSpec change = changeable(annotation).build();
         if (existing.isEmpty()) {
             if (!queues.create(spec)) {
-                queues.configure(spec);
+                queues.configure(change);
             }
             return;
         }
-        Map<String, QueueSpec.Difference> differences = spec.differences(existing.get().settings());
+        QueueSettings has = existing.get().settings();
+        if (spec.replicas().orElse(has.replicas()) != has.replicas()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "@MpregReplicas asks for {0} replicas, but queue ''{1}'' exists with {2}; empty and delete it to have it created anew",
+                    spec.replicas().getAsInt(),
+                    spec.name(),
+                    has.replicas());
+        }
+        Map<String, QueueSpec.Difference> differences = change.differences(has);
         if (!differences.isEmpty()) {
-            queues.configure(spec);
+            queues.configure(change);
             LOG.log(
                     System.Logger.Level.INFO,
                     "@MpregConsumer has changed queue ''{0}'', which had {1}",
@@ -89,7 +115,19 @@ final class DeclaredQueues {
         return duration("maxRunTime", annotation.maxRunTime(), 1);
     }
 
-    private static QueueSpec spec(MpregConsumer annotation) {
+    private static QueueSpec spec(MpregConsumer annotation, OptionalInt asked) {
+        if (asked.isEmpty()) {
+            return changeable(annotation).build();
+        }
+        int replicas = asked.getAsInt();
+        if (!Set.of(1, 3, 5, 7).contains(replicas)) {
+            throw MpregRequestException.field(
+                    "replicas", "it is " + replicas + ", should be 1, 3, 5 or 7");
+        }
+        return changeable(annotation).replicas(replicas).build();
+    }
+
+    private static QueueSpec.Builder changeable(MpregConsumer annotation) {
         QueueSpec.Builder spec = QueueSpec.builder(annotation.queue());
         number("maxRetries", annotation.maxRetries(), 0, MAX_RETRIES).ifPresent(spec::maxRetries);
         number("maxDepth", annotation.maxDepth(), 1, Integer.MAX_VALUE).ifPresent(spec::maxDepth);
@@ -100,7 +138,7 @@ final class DeclaredQueues {
             throw MpregRequestException.field("dedupe", "a queue has one mode; choose one");
         }
         Arrays.stream(annotation.dedupe()).forEach(spec::dedupe);
-        return spec.build();
+        return spec;
     }
 
     private static OptionalInt number(String name, int value, int min, int max) {

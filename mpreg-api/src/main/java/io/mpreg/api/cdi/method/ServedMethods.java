@@ -12,6 +12,7 @@ import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
@@ -181,6 +182,9 @@ public final class ServedMethods {
             Method method) {
         MpregConsumer consumer = annotated.getAnnotation(MpregConsumer.class);
         if (consumer == null) {
+            if (annotated.isAnnotationPresent(MpregReplicas.class)) {
+                problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
+            }
             if (annotated.isAnnotationPresent(MpregTransactions.class)
                     && !annotated.isAnnotationPresent(Produces.class)) {
                 problems.add(
@@ -194,7 +198,11 @@ public final class ServedMethods {
         problems.check(
                 MpregConsumer.class,
                 method,
-                () -> queues.add(consumer, DefinitionErrors.name(method)));
+                () ->
+                        queues.add(
+                                consumer,
+                                annotated.getAnnotation(MpregReplicas.class),
+                                DefinitionErrors.name(method)));
         if (consumer.concurrency() < 1) {
             problems.add(
                     MpregConsumer.class,
@@ -209,6 +217,7 @@ public final class ServedMethods {
                                         guard,
                                         signature,
                                         consumer,
+                                        queues,
                                         new ConsumerTransaction(
                                                 transactions, bean, type, annotated)));
     }

@@ -52,10 +52,12 @@ final class TrackedRegistrations {
                 tracked.registerWith(at, node::isCurrent);
                 logged.remove(tracked.description());
             } catch (MpregUnavailableException e) {
-                // Each remaining registration would wait just as long for the node.
                 complete = false;
                 logOnce(tracked, e);
-                break;
+                if (!e.details().containsKey("queue")) {
+                    // Each remaining registration would wait just as long for the node.
+                    break;
+                }
             } catch (RuntimeException e) {
                 complete &= isFinal(e);
                 logOnce(tracked, e);

@@ -152,6 +152,11 @@ public interface QueueStore extends AutoCloseable {
     /** Removes notes in the given order, and returns when that has the durability. */
     default void removeNotes(List<Long> refs, Durability level) {}
 
+    /**
+     * Returns when a majority of the replicas has all earlier writes; at once if there are none.
+     */
+    default void awaitReplicas() {}
+
     /** Returns false while another node may have taken over the store's queues. */
     default boolean mayDeliver() {
         return true;

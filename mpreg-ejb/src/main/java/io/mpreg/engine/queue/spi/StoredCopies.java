@@ -76,4 +76,19 @@ public record StoredCopies(
     public long deadGroups() {
         return dead.isEmpty() ? 0 : dead.keySet().stream().mapToLong(group -> 1L << group).sum();
     }
+
+    /** Adds later progress. */
+    public StoredCopies and(StoredCopies later) {
+        Map<Integer, Integer> counts = new HashMap<>(failed);
+        counts.putAll(later.failed);
+        Map<Integer, DeadLetterCause> letters = new HashMap<>(dead);
+        letters.putAll(later.dead);
+        letters.keySet().removeIf(group -> group >= 0 && (later.finished & 1L << group) != 0);
+        return new StoredCopies(
+                finished | later.finished,
+                counts,
+                letters,
+                Stream.concat(acknowledged.stream(), later.acknowledged.stream()).toList(),
+                Stream.concat(left.stream(), later.left.stream()).toList());
+    }
 }

@@ -659,4 +659,9 @@ public final class QueueState {
     public ConsumerName nameFor(ConsumerName given, String owner) {
         return fanOut.nameFor(given, owner);
     }
+
+    /** Returns the number of deliveries in flight. */
+    public int unsettled() {
+        return inFlight.size();
+    }
 }

@@ -33,6 +33,9 @@ public final class OperationActions {
         put(table, Action.CALL, "rpc.call rpc.submit rpc.result rpc.explain rpc.monitor");
         put(table, Action.REGISTER, "rpc.register rpc.unregister rpc.return rpc.progress");
         put(table, Action.CANCEL, "rpc.cancel");
+        put(table, Action.MONITOR, "cluster.replicas");
+        put(table, Action.TRANSPORT, "cluster.replicas.place cluster.replicas.replace");
+        put(table, Action.TRANSPORT, "cluster.replicas.rebalance");
         put(table, Action.CACHE_READ, "cache.get cache.scan cache.stats cache.check");
         put(table, Action.CACHE_WRITE, "cache.put cache.remove cache.invalidate cache.atomic");
         put(table, Action.CACHE_WRITE, "cache.structure cache.release cache.clear cache.warm");

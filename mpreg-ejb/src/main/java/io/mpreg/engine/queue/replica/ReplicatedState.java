@@ -1,0 +1,226 @@
+package io.mpreg.engine.queue.replica;
+
+import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The state that all replicas of a group agree on: the content of a queue store, without the
+ * messages' bytes. It depends on nothing but the commands.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread.
+ */
+final class ReplicatedState {
+    private static final int VERSION = 1;
+
+    /** As many as a queue remembers. */
+    private static final int MAX_MARKS = 100_000;
+
+    /** The limit of sending nodes; the one that has been silent longest goes first. */
+    private static final int MAX_ORIGINS = 256;
+
+    private static final long MESSAGE_BYTES = 24;
+    private static final long OBJECT_BYTES = 192;
+
+    private final Map<Integer, StoredQueue> queues = new TreeMap<>();
+    private final UnfinishedMessages messages = new UnfinishedMessages();
+    private final Map<Long, StoredCopies> copies = new HashMap<>();
+    private final Map<Integer, ArrayDeque<StoredMark>> marks = new TreeMap<>();
+    private final Map<String, RecentSends> origins = new LinkedHashMap<>(4, 0.75f, true);
+    private int highestNumber;
+    private long time;
+
+    /** A copy of the state, from which a leader builds its queues. */
+    @SuppressWarnings("ArrayRecordComponent") // It has an element for each message.
+    record Contents(
+            List<StoredQueue> queues,
+            int highestNumber,
+            List<StoredMark> marks,
+            long[] refs,
+            Map<Long, StoredCopies> copies) {}
+
+    Contents contents() {
+        return new Contents(
+                queues(), highestNumber, currentMarks(), messages.refs(), new HashMap<>(copies));
+    }
+
+    List<StoredQueue> queues() {
+        return List.copyOf(queues.values());
+    }
+
+    boolean has(int queue) {
+        return queues.containsKey(queue);
+    }
+
+    int messageCount() {
+        return messages.size();
+    }
+
+    /** Applies an entry, and returns the ordinals of the messages that were stored before. */
+    BitSet apply(long index, byte[] commands, Consumer<StoredQueue> dropped) {
+        BinaryReader in = ReplicaCodec.read(commands);
+        time = in.number();
+        BitSet repeats = new BitSet(0);
+        RecentSends origin = null;
+        int ordinal = 0;
+        for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
+            switch (code) {
+                case CommandBatch.DEFINE -> define(RecordForms.queue(ReplicaCodec.bytes(in)));
+                case CommandBatch.DROP -> drop((int) in.number(), dropped);
+                case CommandBatch.ORIGIN -> origin = origin(in.text());
+                case CommandBatch.PUT, CommandBatch.REPEAT -> {
+                    int queue = (int) in.number();
+                    long fingerprint = in.number();
+                    RecentSends recent = Objects.requireNonNull(origin);
+                    if (code == CommandBatch.REPEAT && recent.contains(fingerprint)) {
+                        repeats.set(ordinal);
+                    } else if (has(queue)) {
+                        recent.add(fingerprint);
+                        messages.add(Attachment.ref(index, ordinal), queue);
+                    }
+                    ordinal++;
+                }
+                case CommandBatch.FINISH -> finish(in.number());
+                case CommandBatch.PROGRESS ->
+                        progress(in.number(), RecordForms.copies(ReplicaCodec.bytes(in)));
+                case CommandBatch.MARK -> mark(RecordForms.mark(ReplicaCodec.bytes(in)));
+                default -> throw ReplicaCodec.unknown("command", code);
+            }
+        }
+        return repeats;
+    }
+
+    /* A change that arrives after the deletion must not bring the queue back. */
+    private void define(StoredQueue queue) {
+        if (queue.number() > highestNumber || has(queue.number())) {
+            queues.put(queue.number(), queue);
+            highestNumber = Math.max(highestNumber, queue.number());
+        }
+    }
+
+    private void drop(int number, Consumer<StoredQueue> dropped) {
+        StoredQueue queue = queues.remove(number);
+        if (queue != null) {
+            marks.remove(number);
+            messages.removeQueue(number);
+            copies.keySet().removeIf(ref -> !messages.contains(ref));
+            dropped.accept(queue);
+        }
+    }
+
+    private RecentSends origin(String node) {
+        RecentSends sends = origins.computeIfAbsent(node, key -> new RecentSends());
+        if (origins.size() > MAX_ORIGINS) {
+            origins.remove(origins.keySet().iterator().next());
+        }
+        return sends;
+    }
+
+    private void finish(long ref) {
+        messages.remove(ref);
+        if (!copies.isEmpty()) {
+            copies.remove(ref);
+        }
+    }
+
+    private void progress(long ref, StoredCopies change) {
+        if (messages.contains(ref)) {
+            copies.merge(ref, change, StoredCopies::and);
+        }
+    }
+
+    private void mark(StoredMark mark) {
+        if (has(mark.queue())) {
+            ArrayDeque<StoredMark> all =
+                    marks.computeIfAbsent(mark.queue(), key -> new ArrayDeque<>());
+            all.add(mark);
+            if (all.size() > MAX_MARKS) {
+                all.remove();
+            }
+        }
+    }
+
+    /* Expired marks have no effect, so replicas may drop them at different moments. */
+    private List<StoredMark> currentMarks() {
+        marks.values().forEach(all -> all.removeIf(mark -> mark.until() <= time));
+        marks.values().removeIf(ArrayDeque::isEmpty);
+        return marks.values().stream().flatMap(ArrayDeque::stream).toList();
+    }
+
+    long heapBytes() {
+        return messages.size() * MESSAGE_BYTES
+                + (copies.size() + marks.values().stream().mapToLong(ArrayDeque::size).sum())
+                        * OBJECT_BYTES
+                + origins.values().stream().mapToLong(RecentSends::size).sum() * Long.BYTES;
+    }
+
+    MachineImage toImage() {
+        return new MachineImage(
+                messages.refs(),
+                ReplicaCodec.write(
+                        out -> {
+                            out.octet(VERSION);
+                            ReplicaCodec.putList(
+                                    out,
+                                    queues.values(),
+                                    (queue, to) ->
+                                            ReplicaCodec.putBytes(to, RecordForms.bytes(queue)));
+                            messages.writeQueues(out.number(highestNumber).number(time));
+                            ReplicaCodec.putList(
+                                    out,
+                                    copies.entrySet(),
+                                    (one, to) ->
+                                            ReplicaCodec.putBytes(
+                                                    to.number(one.getKey()),
+                                                    RecordForms.bytes(one.getValue())));
+                            ReplicaCodec.putList(
+                                    out,
+                                    currentMarks(),
+                                    (mark, to) ->
+                                            ReplicaCodec.putBytes(to, RecordForms.bytes(mark)));
+                            ReplicaCodec.putList(
+                                    out,
+                                    origins.entrySet(),
+                                    (one, to) -> one.getValue().write(to.text(one.getKey())));
+                        }));
+    }
+
+    static ReplicatedState of(MachineImage image) {
+        BinaryReader in = ReplicaCodec.read(image.state());
+        int version = in.octet();
+        if (version != VERSION) {
+            throw ReplicaCodec.unknown("snapshot version", version);
+        }
+        ReplicatedState state = new ReplicatedState();
+        ReplicaCodec.list(in, ReplicaCodec::bytes)
+                .forEach(queue -> state.define(RecordForms.queue(queue)));
+        state.highestNumber = (int) in.number();
+        state.time = in.number();
+        for (long ref : image.refs()) {
+            state.messages.add(ref, (int) in.number());
+        }
+        for (long i = in.number(); i > 0; i--) {
+            state.copies.put(in.number(), RecordForms.copies(ReplicaCodec.bytes(in)));
+        }
+        ReplicaCodec.list(in, ReplicaCodec::bytes)
+                .forEach(mark -> state.mark(RecordForms.mark(mark)));
+        for (long i = in.number(); i > 0; i--) {
+            state.origins.put(in.text(), RecentSends.read(in));
+        }
+        return state;
+    }
+}

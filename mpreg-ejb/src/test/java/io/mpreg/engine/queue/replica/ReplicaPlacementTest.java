@@ -1,0 +1,124 @@
+package io.mpreg.engine.queue.replica;
+
+import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.replica.ReplicaClient;
+import io.mpreg.api.replica.ReplicaGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Replicas move by command and by themselves, and their messages with them. */
+class ReplicaPlacementTest {
+    private static final int MESSAGES = 100;
+
+    private final ReplicaLab lab =
+            new ReplicaLab(
+                            2,
+                            Map.of("mpreg.queue.replicas", "3", "mpreg.queue.replace-after", "20s"))
+                    .start("a", "b", "c");
+
+    @BeforeEach
+    void fill() {
+        lab.queues("a").create(QueueSpec.named(QUEUE));
+        for (int i = 0; i < MESSAGES; i++) {
+            lab.nodes.await(
+                    lab.queues(lab.leader()).sendAsync(QUEUE, QueueMessage.of("x".repeat(500))));
+        }
+    }
+
+    @AfterEach
+    void noMessageIsLost() {
+        try (lab) {
+            assertThat(lab.queues(lab.leader()).browse(QUEUE, 1_000)).hasSize(MESSAGES);
+        }
+    }
+
+    @Test
+    void aQueueMovesToThreeOtherNodesAndLeavesNothingBehind() {
+        lab.start("d", "e", "f").replicas().place(QUEUE, List.of("d", " e", "f"), Optional.of("e"));
+        lab.awaitHealth();
+        assertThat(lab.group().nodes()).containsExactly("d", "e", "f");
+        assertThat(lab.leader()).isEqualTo("e");
+        assertThat(Stream.of("a", "b", "c")).allMatch(id -> lab.disks.get(id).liveBytes() == 0);
+    }
+
+    @Test
+    void aNodeThatIsGoneForGoodIsReplacedAndDropsItsReplicaIfItReturns() {
+        lab.start("d").kill("a");
+        lab.advance(15_000);
+        assertThat(lab.group().behind()).containsExactly("a");
+        lab.awaitHealth();
+        assertThat(lab.group().nodes()).containsExactly("b", "c", "d");
+        lab.start("a").advance(1_000);
+        assertThat(lab.disks.get("a").liveBytes()).isZero();
+    }
+
+    @Test
+    void aCommandReplacesADeadNodeAtOnce() {
+        lab.start("d").kill("b");
+        lab.advance(4_000);
+        assertThat(lab.replicas().replace("b")).isEqualTo(1);
+        lab.advance(5_000);
+        assertThat(lab.group().nodes()).containsExactly("a", "c", "d");
+    }
+
+    @Test
+    void everyNodeInTurnMayLoseItsDisk() {
+        for (String id : List.of("a", "b", "c")) {
+            lab.kill(id);
+            lab.disks.remove(id);
+            lab.start(id).awaitHealth();
+            assertThat(lab.disks.get(id).liveBytes()).as(id).isGreaterThan(MESSAGES * 500);
+        }
+    }
+
+    @Test
+    void rebalancingEvensOutReplicasAndLeaders() {
+        IntStream.range(0, 20).forEach(i -> lab.queues("a").create(QueueSpec.named("q" + i)));
+        assertThat(lab.start("d").replicas().rebalance()).isPositive();
+        lab.awaitHealth();
+        List<ReplicaGroup> groups = lab.replicas().groups();
+        for (String id : lab.running.keySet()) {
+            assertThat(groups).filteredOn(group -> group.nodes().contains(id)).hasSize(6);
+            assertThat(groups)
+                    .filteredOn(group -> group.leader().orElseThrow().equals(id))
+                    .hasSize(2);
+        }
+        assertThat(lab.replicas().rebalance()).isZero();
+    }
+
+    @Test
+    void aMoveEndsIfItsTargetDies() {
+        lab.start("d").replicas().place(QUEUE, List.of("a", "b", "d"), Optional.empty());
+        lab.kill("d");
+        lab.awaitHealth();
+        assertThat(lab.group().nodes()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void wrongCommandsNameTheirCause() {
+        ReplicaClient replicas = lab.replicas();
+        Optional<String> any = Optional.empty();
+        assertThatThrownBy(() -> replicas.place("other", List.of(), any))
+                .hasMessageContaining("replicated queue");
+        assertThatThrownBy(() -> replicas.place(QUEUE, List.of("a", "a", "b"), any))
+                .hasMessageContaining("3 different nodes");
+        assertThatThrownBy(() -> replicas.place(QUEUE, List.of("a", "b", "x"), any))
+                .hasMessageContaining("'x' is not one of");
+        assertThatThrownBy(() -> replicas.place(QUEUE, List.of("a", "b", "c"), Optional.of("x")))
+                .hasMessageContaining("leader");
+        assertThatThrownBy(() -> replicas.replace("a"))
+                .hasMessageContaining("start a further node");
+        assertThatThrownBy(() -> replicas.replace("x")).hasMessageContaining("'x'");
+    }
+}
