@@ -56,6 +56,7 @@
             <security-role><role-name>mpreg-viewer</role-name></security-role>
             <security-role><role-name>mpreg-client</role-name></security-role>
             <security-role><role-name>mpreg-public-page</role-name></security-role>
+            <security-role><role-name>mpreg-federation</role-name></security-role>
           </security>
           <modules>
             <ejbModule>

@@ -737,6 +737,48 @@ export class Mpreg {
     return (await this.request("route.policies")).policies;
   }
 
+  // ---- federation
+
+  /** @returns {Promise<any>} the links to other clusters, with their statistics and breakers */
+  federationStatus() {
+    return this.request("federation.status");
+  }
+
+  /** @returns {Promise<any>} the graph of clusters and its routes; `text` and `dot` draw it */
+  federationPlan() {
+    return this.request("federation.plan");
+  }
+
+  /** @returns {Promise<any[]>} the cluster's rules, in the order in which they apply */
+  async federationRules() {
+    return (await this.request("federation.rules")).rules;
+  }
+
+  /**
+   * Creates or replaces a rule that lets traffic leave for other clusters.
+   *
+   * @param {{rule: string, pattern: string, targets?: string[], kinds?: string[], priority?: number, enabled?: boolean, strategy?: string, stripPrefix?: string, addPrefix?: string}} rule
+   * @returns {Promise<boolean>} whether the rule is new
+   */
+  async putFederationRule(rule) {
+    return (await this.request("federation.rule.put", rule)).created;
+  }
+
+  /** @returns {Promise<boolean>} whether the rule existed */
+  async removeFederationRule(rule) {
+    return (await this.request("federation.rule.remove", { rule })).removed;
+  }
+
+  /**
+   * Keeps the link to a cluster down, or lets it connect again.
+   *
+   * @param {string} cluster
+   * @param {"OPEN"|"RESET"} action
+   */
+  async federationBreaker(cluster, action) {
+    await this.request("federation.breaker", { cluster, action });
+  }
+
   // ---- the connection
 
   #name(prefix) {

@@ -34,6 +34,7 @@
   </filter>
   <filter-mapping>
     <filter-name>authentication</filter-name>
+    <url-pattern>/federation</url-pattern>
     <url-pattern>/ws</url-pattern>
     <url-pattern>/api/*</url-pattern>
   </filter-mapping>
@@ -50,12 +51,22 @@
 
   <filter>
     <filter-name>fabric</filter-name>
-    <filter-class>io.mpreg.web.endpoint.FabricFilter</filter-class>
+    <filter-class>io.mpreg.web.endpoint.PeerFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
     <filter-name>fabric</filter-name>
     <url-pattern>/fabric</url-pattern>
+  </filter-mapping>
+
+  <filter>
+    <filter-name>federation</filter-name>
+    <filter-class>io.mpreg.web.endpoint.PeerFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>federation</filter-name>
+    <url-pattern>/federation</url-pattern>
   </filter-mapping>
 
   <servlet>
@@ -108,5 +119,8 @@
   </security-role>
   <security-role>
     <role-name>mpreg-public-page</role-name>
+  </security-role>
+  <security-role>
+    <role-name>mpreg-federation</role-name>
   </security-role>
 </web-app>

@@ -9,6 +9,10 @@ import io.mpreg.ejb.cluster.FabricAcceptor;
 import io.mpreg.ejb.cluster.FabricSettings;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.ejb.executor.ServerPlatform;
+import io.mpreg.ejb.federation.FederationAcceptor;
+import io.mpreg.ejb.federation.FederationSockets;
+import io.mpreg.ejb.federation.GuardedDials;
+import io.mpreg.ejb.federation.LinkBreakers;
 import io.mpreg.ejb.health.NodeVitals;
 import io.mpreg.ejb.session.EndpointWatch;
 import io.mpreg.ejb.session.ExposureCheck;
@@ -20,6 +24,7 @@ import io.mpreg.ejb.storage.StorageInUseException;
 import io.mpreg.ejb.storage.StorageOpening;
 import io.mpreg.ejb.storage.StorageProbe;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Tickets;
 import io.mpreg.engine.node.LocalNode;
@@ -40,6 +45,7 @@ import java.lang.management.ManagementFactory;
 import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +78,8 @@ public class NodeBean {
     @Inject TicketIssuer office;
     @Inject FabricAcceptor members;
     @Inject Dialler dialler;
+    @Inject FederationAcceptor gateways;
+    @Inject GuardedDials dials;
 
     @PostConstruct
     void start() {
@@ -94,11 +102,13 @@ public class NodeBean {
             office.open(tickets(configuration, node, platform));
             AccessSettings access = configuration.node().gate().access();
             door.open(node.sessions(), configuration.socket(), access, node.gate().denials());
+            federate(configuration, node, platform);
+            Consumer<Boolean> pauseLinks = gateways::pause;
             watch =
                     EndpointWatch.of(
                             node.sessions(),
                             platform.platform().timers(),
-                            fabric == null ? paused -> {} : fabric::pause);
+                            fabric == null ? pauseLinks : pauseLinks.andThen(fabric::pause));
             NodeRegistry.publish(node);
             bridge = BridgePublication.publish(node);
             LOG.log(
@@ -126,6 +136,7 @@ public class NodeBean {
     @PreDestroy
     void stop() {
         door.shut();
+        gateways.shut();
         if (watch != null) {
             watch.close();
             watch = null;
@@ -179,6 +190,29 @@ public class NodeBean {
         LOG.log(
                 Level.INFO,
                 "the cluster shares topics and calls; queues and caches are per node, whatever the mode of a region");
+    }
+
+    private void federate(NodeConfiguration configuration, LocalNode of, ServerPlatform on) {
+        FederationPort port = of.federation().orElse(null);
+        if (port == null) {
+            return;
+        }
+        boolean secured = configuration.socket().secured();
+        FederationSockets sockets =
+                new FederationSockets(
+                        port,
+                        configuration.dialling(),
+                        new LinkBreakers(dials, dialler),
+                        secured,
+                        on.platform());
+        of.monitor().gauge("federation.sockets.refused", sockets::refused);
+        gateways.open(sockets);
+        port.start(sockets);
+        if (!secured) {
+            LOG.log(
+                    Level.WARNING,
+                    "anybody who reaches this server can claim to be a linked cluster; set mpreg.transport.secured");
+        }
     }
 
     private LocalNode opened(NodeConfiguration configuration, ServerPlatform on) {

@@ -25,14 +25,15 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A blocking WebSocket client, with or without TLS, for a peer that mostly listens. Nodes of a
- * cluster read each other through it; it is no API for applications.
+ * A blocking WebSocket client, with or without TLS. Nodes of a cluster and gateways reach each
+ * other through it; it is no API for applications.
  *
  * <p><b>Threads.</b> One thread connects and reads; any may write afterwards. {@link #close} may be
  * called by any thread, and never blocks.
  */
 public final class ReadingSocket implements AutoCloseable {
     private final SocketChannel channel;
+    private final Optional<String> authorization;
     private final FrameMasker masker = new FrameMasker();
     private final Input input = new Input();
     private final FrameReader reader = new FrameReader(input);
@@ -47,6 +48,12 @@ public final class ReadingSocket implements AutoCloseable {
 
     /** Creates an unconnected socket. */
     public ReadingSocket() throws IOException {
+        this(Optional.empty());
+    }
+
+    /** Creates an unconnected socket that will send this {@code Authorization} header. */
+    public ReadingSocket(Optional<String> authorization) throws IOException {
+        this.authorization = authorization;
         channel = SocketChannel.open();
         socket = channel.socket();
     }
@@ -86,7 +93,7 @@ public final class ReadingSocket implements AutoCloseable {
             layer.setSSLParameters(parameters);
             socket = layer;
         }
-        reader.begin(Handshake.of(socket, url, Optional.empty(), List.of(subprotocol)).early());
+        reader.begin(Handshake.of(socket, url, authorization, List.of(subprotocol)).early());
     }
 
     /** Writes a binary message. */

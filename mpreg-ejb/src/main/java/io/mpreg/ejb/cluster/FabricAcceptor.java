@@ -3,6 +3,8 @@ package io.mpreg.ejb.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.ejb.cluster.mesh.Mesh;
+import io.mpreg.ejb.session.PeerPort;
+import io.mpreg.ejb.session.User;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 @ApplicationScoped
-public class FabricAcceptor {
+public class FabricAcceptor implements PeerPort {
     /** The WebSocket subprotocol of nodes. */
     public static final String SUBPROTOCOL = Mesh.SUBPROTOCOL;
 
@@ -30,18 +32,24 @@ public class FabricAcceptor {
         fabric = null;
     }
 
-    /** Returns whether this node runs and is configured for a cluster. */
+    @Override
+    public String subprotocol() {
+        return SUBPROTOCOL;
+    }
+
+    @Override
+    public int maxFrame() {
+        // Only the handshake comes this way.
+        return 32 << 10;
+    }
+
+    @Override
     public boolean isOpen() {
         return fabric != null;
     }
 
-    /**
-     * Takes a connection whose peer has yet to prove its membership.
-     *
-     * @param host the peer's address, for the log
-     * @throws MpregException if the node is alone, starting or stopping
-     */
-    public FrameReceiver accept(String host, Channel channel) {
+    @Override
+    public FrameReceiver accept(String host, User user, Channel channel) {
         Fabric to = fabric;
         if (to == null) {
             throw MpregException.of(

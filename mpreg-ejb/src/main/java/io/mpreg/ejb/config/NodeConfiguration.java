@@ -4,6 +4,7 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.ejb.cluster.FabricSettings;
 import io.mpreg.ejb.executor.WorkerSettings;
+import io.mpreg.ejb.federation.DialSettings;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
@@ -24,6 +25,7 @@ import java.util.function.Function;
  * @param socket the settings of the WebSocket endpoints
  * @param tickets the limits of browser tickets
  * @param fabric the settings of the links to other nodes
+ * @param dialling the credentials for links to other clusters
  * @param keys all known keys
  * @param notices warnings about valid values, one line each
  */
@@ -33,6 +35,7 @@ public record NodeConfiguration(
         SocketSettings socket,
         TicketSettings tickets,
         FabricSettings fabric,
+        DialSettings dialling,
         Set<String> keys,
         List<String> notices) {
 
@@ -112,11 +115,14 @@ public record NodeConfiguration(
                 key ->
                         keys.withoutEffect(
                                 key, "this version has no federation and no replicated cache"));
+        FederationKeys federation = new FederationKeys(keys, names, node.identity().cluster());
+        node = federation.federation(socket.secured()).map(node::federated).orElse(node);
+        DialSettings dialling = federation.dialling();
         if (!keys.problems().isEmpty()) {
             throw MpregConfigException.of(keys.problems());
         }
         return new NodeConfiguration(
-                node, workers, socket, tickets, fabric, keys.read(), keys.notices());
+                node, workers, socket, tickets, fabric, dialling, keys.read(), keys.notices());
     }
 
     /** Returns the names that have the node's prefix but are not keys, most likely typos. */

@@ -23,6 +23,9 @@ public record User(String name, Set<String> roles, Optional<Instant> expiry) imp
     /** The roles that the deployment descriptors declare. */
     public static final List<String> NODE_ROLES = RoleNames.ALL;
 
+    /** The role of another cluster's gateway, which opens only {@code /mpreg/federation}. */
+    public static final String FEDERATION_ROLE = "mpreg-federation";
+
     public User {
         Objects.requireNonNull(name, "name");
         roles = Set.copyOf(roles);
@@ -36,6 +39,11 @@ public record User(String name, Set<String> roles, Optional<Instant> expiry) imp
     @Override
     public String getName() {
         return name;
+    }
+
+    /** Returns whether the user is another cluster's gateway, without a role for clients. */
+    public boolean isOnlyGateway() {
+        return roles.contains(FEDERATION_ROLE) && NODE_ROLES.stream().noneMatch(roles::contains);
     }
 
     public boolean isAnonymous() {

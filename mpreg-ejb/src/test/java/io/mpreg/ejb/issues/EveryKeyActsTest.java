@@ -54,6 +54,7 @@ class EveryKeyActsTest {
                     "HIGHEST_QUALITY",
                     "PUT",
                     "DENY",
+                    "PERMISSIVE",
                     "anonymous",
                     "https://shop.example",
                     "prices PUT",

@@ -1,6 +1,7 @@
 package io.mpreg.web.endpoint;
 
 import io.mpreg.ejb.cluster.FabricAcceptor;
+import io.mpreg.ejb.federation.FederationAcceptor;
 import jakarta.websocket.Endpoint;
 import jakarta.websocket.server.ServerApplicationConfig;
 import jakarta.websocket.server.ServerEndpointConfig;
@@ -19,7 +20,11 @@ public final class EndpointConfiguration implements ServerApplicationConfig {
                         .build(),
                 ServerEndpointConfig.Builder.create(FabricEndpoint.class, "/fabric")
                         .subprotocols(List.of(FabricAcceptor.SUBPROTOCOL))
-                        .configurator(new FabricHandshake())
+                        .configurator(new PeerHandshake(FabricAcceptor.SUBPROTOCOL))
+                        .build(),
+                ServerEndpointConfig.Builder.create(FederationEndpoint.class, "/federation")
+                        .subprotocols(List.of(FederationAcceptor.SUBPROTOCOL))
+                        .configurator(new PeerHandshake(FederationAcceptor.SUBPROTOCOL))
                         .build());
     }
 

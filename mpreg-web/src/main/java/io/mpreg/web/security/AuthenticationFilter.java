@@ -86,6 +86,14 @@ public class AuthenticationFilter extends HttpFilter {
                 (required || response.isCommitted()) && user.isAnonymous()
                         ? expired(token).or(() -> Optional.of(rejected(request)))
                         : expired(user.expiry());
+        if (user.isOnlyGateway() && !path(request).equals("/federation")) {
+            // As a client, another cluster could read what no rule lets out.
+            refusal =
+                    Optional.of(
+                            "the role "
+                                    + User.FEDERATION_ROLE
+                                    + " is valid only for /mpreg/federation");
+        }
         if (refusal.isEmpty()) {
             // Credentials that an open node does not need may have failed.
             response.setStatus(HttpServletResponse.SC_OK);
@@ -99,10 +107,7 @@ public class AuthenticationFilter extends HttpFilter {
     /* Tickets are valid for the WebSocket path only. The query is parsed here because getParameter might consume the body. */
     private static Optional<String> ticket(HttpServletRequest request) {
         String query = request.getQueryString();
-        if (query == null
-                || !SOCKET.equals(
-                        request.getServletPath()
-                                + Objects.requireNonNullElse(request.getPathInfo(), ""))) {
+        if (query == null || !SOCKET.equals(path(request))) {
             return Optional.empty();
         }
         return Arrays.stream(query.split("&"))
@@ -137,6 +142,10 @@ public class AuthenticationFilter extends HttpFilter {
         return ContainerUsers.certificates(request).isPresent()
                 ? "the client certificate belongs to no user"
                 : "the request has no password, token, ticket or trusted certificate";
+    }
+
+    private static String path(HttpServletRequest request) {
+        return request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
     }
 
     private static String scheme(HttpServletRequest request) {

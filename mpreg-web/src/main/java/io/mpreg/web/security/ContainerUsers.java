@@ -44,6 +44,9 @@ final class ContainerUsers {
         }
         Set<String> roles = applicationRoles(request);
         User.NODE_ROLES.stream().filter(request::isUserInRole).forEach(roles::add);
+        if (request.isUserInRole(User.FEDERATION_ROLE)) {
+            roles.add(User.FEDERATION_ROLE);
+        }
         return new User(principal.getName(), roles, TokenExpiry.of(principal).or(() -> expiry));
     }
 
@@ -51,6 +54,7 @@ final class ContainerUsers {
         Set<String> roles = new HashSet<>(server.groupsOfRequest());
         // The deployment may bind the node's roles to other groups than those of the same name.
         User.NODE_ROLES.forEach(roles::remove);
+        roles.remove(User.FEDERATION_ROLE);
         Set<String> listed = port.listedRoles();
         if (!listed.isEmpty()) {
             roles.retainAll(listed);

@@ -1,5 +1,8 @@
 package io.mpreg.ejb.cluster.proof;
 
+import static io.mpreg.ejb.cluster.proof.CredentialFiles.read;
+import static io.mpreg.ejb.cluster.proof.CredentialFiles.trust;
+
 import io.mpreg.api.MpregConfigException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -127,36 +129,9 @@ public record MemberCredentials(List<MembershipProof> proofs, Optional<SSLContex
                                                                     password,
                                                                     trust,
                                                                     settings.memberNames()));
-                                                    KeyManagerFactory factory =
-                                                            KeyManagerFactory.getInstance(
-                                                                    KeyManagerFactory
-                                                                            .getDefaultAlgorithm());
-                                                    factory.init(store, password);
-                                                    return factory;
+                                                    return CredentialFiles.keys(store, password);
                                                 }));
-        return read(
-                ProofSettings.TRUST_STORE,
-                trustStore,
-                () -> {
-                    SSLContext context = SSLContext.getInstance("TLS");
-                    context.init(
-                            keys.map(KeyManagerFactory::getKeyManagers).orElse(null),
-                            trust.getTrustManagers(),
-                            null);
-                    return context;
-                });
-    }
-
-    private static TrustManagerFactory trust(Path file, char[] password)
-            throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(file.toFile(), password);
-        if (store.size() == 0) {
-            throw new CertificateException(
-                    "it has no trusted certificate; add one with keytool -importcert");
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(store);
-        return factory;
+        return CredentialFiles.context(keys, Optional.of(trust));
     }
 
     private static MembershipProof certificate(
@@ -175,18 +150,5 @@ public record MemberCredentials(List<MembershipProof> proofs, Optional<SSLContex
             }
         }
         throw new CertificateException("it has no private key");
-    }
-
-    private static <T> T read(String key, Path file, Callable<T> reader) {
-        try {
-            return reader.call();
-        } catch (Exception e) {
-            String reason =
-                    Files.isReadable(file)
-                            ? e.getMessage()
-                            : "there is no readable file " + file.toAbsolutePath();
-            throw MpregConfigException.of(
-                    List.of(key + " = '" + file + "' cannot be used: " + reason));
-        }
     }
 }

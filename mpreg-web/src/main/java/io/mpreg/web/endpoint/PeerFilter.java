@@ -1,8 +1,11 @@
 package io.mpreg.web.endpoint;
 
 import io.mpreg.ejb.cluster.FabricAcceptor;
+import io.mpreg.ejb.federation.FederationAcceptor;
+import io.mpreg.ejb.session.PeerPort;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.ejb.session.User;
 import io.mpreg.web.socket.ReadBuffers;
 import io.mpreg.web.socket.StreamChannel;
 import jakarta.annotation.Resource;
@@ -19,18 +22,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filter before {@link FabricEndpoint}. It turns away everything but a node's handshake, and
+ * The filter before a {@link PeerEndpoint}. It turns away everything but a node's handshake, and
  * takes that over on Open Liberty.
  */
-public class FabricFilter extends HttpFilter {
-    static final String NO_PAGES =
-            "A web page cannot join the cluster. Clients connect to /mpreg/ws.";
+public class PeerFilter extends HttpFilter {
+
+    static final String NO_PAGES = "A web page cannot join a cluster or a federation.";
 
     private static final long serialVersionUID = 1L;
 
     private final transient ReadBuffers buffers = new ReadBuffers();
 
     @Inject private transient @Nullable FabricAcceptor fabric;
+    @Inject private transient @Nullable FederationAcceptor federation;
     @Inject private transient @Nullable SessionPort port;
     @Resource private transient @Nullable ManagedScheduledExecutorService timer;
 
@@ -38,30 +42,33 @@ public class FabricFilter extends HttpFilter {
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        FabricAcceptor to = Objects.requireNonNull(fabric);
+        boolean isFabric = getFilterName().equals("fabric");
+        PeerPort to = Objects.requireNonNull(isFabric ? fabric : federation);
         SocketSettings settings = Objects.requireNonNull(port).settings();
         if (!to.isOpen()) {
             refuse(
                     response,
                     HttpServletResponse.SC_NOT_FOUND,
-                    "This node is not in a cluster. Clients connect to /mpreg/ws.");
+                    isFabric ? "This node is not in a cluster." : "This cluster is not federated.");
         } else if (request.getHeader("Origin") != null) {
             refuse(response, HttpServletResponse.SC_FORBIDDEN, NO_PAGES);
         } else if (!TakeoverFilter.isHandshake(request)
-                || !FabricAcceptor.SUBPROTOCOL.equals(
-                        request.getHeader("Sec-WebSocket-Protocol"))) {
+                || !to.subprotocol().equals(request.getHeader("Sec-WebSocket-Protocol"))) {
             refuse(
                     response,
                     HttpServletResponse.SC_BAD_REQUEST,
-                    "The nodes of a cluster connect here. Clients connect to /mpreg/ws.");
+                    isFabric
+                            ? "The nodes of a cluster connect here."
+                            : "Other clusters connect here.");
         } else if (settings.streams() && TakeoverFilter.isLiberty(getServletContext())) {
             String host = request.getRemoteAddr();
-            TakeoverFilter.switchProtocols(request, response, FabricAcceptor.SUBPROTOCOL);
+            User user = Handshake.Notes.of(request).user();
+            TakeoverFilter.switchProtocols(request, response, to.subprotocol());
             request.upgrade(StreamChannel.class)
                     .configure(
                             new StreamChannel.Setup(
-                                    FabricEndpoint.options(settings),
-                                    channel -> to.accept(host, channel),
+                                    PeerEndpoint.options(to, settings),
+                                    channel -> to.accept(host, user, channel),
                                     buffers,
                                     Objects.requireNonNull(timer)));
         } else {
@@ -73,6 +80,7 @@ public class FabricFilter extends HttpFilter {
             throws IOException {
         response.setStatus(status);
         response.setContentType("text/plain;charset=UTF-8");
-        response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+        response.getOutputStream()
+                .write((text + " Clients connect to /mpreg/ws.").getBytes(StandardCharsets.UTF_8));
     }
 }
