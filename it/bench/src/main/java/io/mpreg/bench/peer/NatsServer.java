@@ -61,6 +61,25 @@ public final class NatsServer implements AutoCloseable {
         return start(binary, List.of("-c", file.toString()));
     }
 
+    /**
+     * Starts a member of a JetStream cluster, which has the name of its folder.
+     *
+     * @param routes the loopback ports on which the members reach each other
+     */
+    public static NatsServer clustered(Path binary, Path folder, List<Integer> routes, int index)
+            throws IOException, InterruptedException {
+        List<String> urls = routes.stream().map(port -> "nats://127.0.0.1:" + port).toList();
+        return start(
+                binary,
+                List.of(
+                        "--jetstream",
+                        "--store_dir=" + folder,
+                        "--name=" + folder.getFileName(),
+                        "--cluster_name=bench",
+                        "--cluster=" + urls.get(index),
+                        "--routes=" + String.join(",", urls)));
+    }
+
     private static NatsServer start(Path binary, List<String> more)
             throws IOException, InterruptedException {
         int port = Servers.freePort(PORT);

@@ -8,7 +8,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -55,12 +58,55 @@ public final class RabbitServer implements AutoCloseable {
     /** Starts one over an empty folder and waits until it takes connections. */
     public static RabbitServer start(Path binary, Path folder)
             throws IOException, InterruptedException {
+        return start(
+                binary, folder, folder.toString(), "" + Servers.freePort(NAMES_PORT), List.of());
+    }
+
+    /** Starts a further node of this one's cluster. Close it before this one. */
+    public RabbitServer startPeer(Path binary, Path folder)
+            throws IOException, InterruptedException {
+        return start(
+                binary,
+                folder,
+                variable("HOME"),
+                variable("ERL_EPMD_PORT"),
+                List.of(variable("RABBITMQ_NODENAME")));
+    }
+
+    /** Throws unless this node stores a quorum queue of the default virtual host. */
+    public void checkHasReplica() throws IOException {
+        String name = variable("RABBITMQ_NODENAME");
+        try (Stream<Path> files =
+                Files.list(Path.of(variable("RABBITMQ_MNESIA_BASE"), name, "quorum", name))) {
+            if (files.noneMatch(file -> file.getFileName().toString().startsWith("2F_"))) {
+                throw new IOException(name + " has no replica of the quorum queue");
+            }
+        }
+    }
+
+    private String variable(String name) {
+        return Objects.requireNonNull(environment.get(name));
+    }
+
+    /* The nodes of a cluster share the cookie in their home, and the port mapper. */
+    private static RabbitServer start(
+            Path binary, Path folder, String home, String namesPort, List<String> seeds)
+            throws IOException, InterruptedException {
         int port = Servers.freePort(PORT);
+        String name = "bench" + port + "@localhost";
+        List<String> settings =
+                new ArrayList<>(List.of("distribution.listener.interface = 127.0.0.1"));
+        for (String node : Stream.concat(seeds.stream(), Stream.of(name)).toList()) {
+            settings.add(
+                    "cluster_formation.classic_config.nodes." + settings.size() + " = " + node);
+        }
+        Path configuration = Files.write(folder.resolve("rabbitmq.conf"), settings);
         Path plugins = Files.writeString(folder.resolve("enabled_plugins"), "[].\n");
         Map<String, String> environment =
                 Map.ofEntries(
-                        Map.entry("HOME", folder.toString()),
-                        Map.entry("RABBITMQ_NODENAME", "bench" + port + "@localhost"),
+                        Map.entry("HOME", home),
+                        Map.entry("RABBITMQ_CONFIG_FILE", configuration.toString()),
+                        Map.entry("RABBITMQ_NODENAME", name),
                         Map.entry("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1"),
                         Map.entry("RABBITMQ_NODE_PORT", Integer.toString(port)),
                         Map.entry("RABBITMQ_DIST_PORT", "" + Servers.freePort(port + 1)),
@@ -69,7 +115,7 @@ public final class RabbitServer implements AutoCloseable {
                         Map.entry("RABBITMQ_PID_FILE", folder.resolve("pid").toString()),
                         Map.entry("RABBITMQ_ENABLED_PLUGINS_FILE", plugins.toString()),
                         Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
-                        Map.entry("ERL_EPMD_PORT", "" + Servers.freePort(NAMES_PORT)));
+                        Map.entry("ERL_EPMD_PORT", namesPort));
         ProcessBuilder builder =
                 new ProcessBuilder(binary.toString())
                         .redirectErrorStream(true)

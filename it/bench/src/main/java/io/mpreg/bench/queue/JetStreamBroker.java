@@ -3,6 +3,7 @@ package io.mpreg.bench.queue;
 import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
 import io.nats.client.JetStream;
+import io.nats.client.JetStreamApiException;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PushSubscribeOptions;
@@ -11,12 +12,17 @@ import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A work queue stream of JetStream in a file, a connection to send and one to consume. */
 final class JetStreamBroker implements Broker {
 
     private static final String SUBJECT = "bench";
+    private static final int ATTEMPTS = 20;
     private static final int UNACKNOWLEDGED = 10_000;
 
     private final Connection sending;
@@ -24,18 +30,11 @@ final class JetStreamBroker implements Broker {
     private final JetStream stream;
     private final byte[] payload;
 
-    JetStreamBroker(String url, int bytes, AtomicLong acknowledged) throws Exception {
+    JetStreamBroker(String url, int replicas, int bytes, AtomicLong acknowledged) throws Exception {
         payload = new byte[bytes];
         sending = connect(url);
         receiving = connect(url);
-        sending.jetStreamManagement()
-                .addStream(
-                        StreamConfiguration.builder()
-                                .name(SUBJECT)
-                                .subjects(SUBJECT)
-                                .storageType(StorageType.File)
-                                .retentionPolicy(RetentionPolicy.WorkQueue)
-                                .build());
+        sending.jetStreamManagement().addStream(configuration(replicas));
         stream = sending.jetStream();
         Dispatcher dispatcher = receiving.createDispatcher();
         receiving
@@ -56,6 +55,41 @@ final class JetStreamBroker implements Broker {
                                                 .maxAckPending(UNACKNOWLEDGED)
                                                 .build())
                                 .build());
+    }
+
+    private static StreamConfiguration configuration(int replicas) {
+        return StreamConfiguration.builder()
+                .name(SUBJECT)
+                .subjects(SUBJECT)
+                .storageType(StorageType.File)
+                .retentionPolicy(RetentionPolicy.WorkQueue)
+                .replicas(replicas)
+                .build();
+    }
+
+    /**
+     * Creates the stream on all servers, given as URLs by name, and returns the URL of its leader.
+     */
+    static String leaderOfNewStream(Map<String, String> urls) throws Exception {
+        try (Connection any = connect(urls.values().iterator().next())) {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return Objects.requireNonNull(
+                            urls.get(
+                                    Objects.requireNonNull(
+                                                    any.jetStreamManagement()
+                                                            .addStream(configuration(urls.size()))
+                                                            .getClusterInfo())
+                                            .getLeader()));
+                } catch (IOException | JetStreamApiException e) {
+                    // The servers are still electing.
+                    if (attempt == ATTEMPTS) {
+                        throw e;
+                    }
+                    TimeUnit.SECONDS.sleep(1);
+                }
+            }
+        }
     }
 
     private static Connection connect(String url) throws Exception {

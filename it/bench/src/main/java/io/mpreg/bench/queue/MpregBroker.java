@@ -13,17 +13,28 @@ final class MpregBroker implements Broker {
 
     private static final String QUEUE = "bench";
 
+    private final String queue;
     private final QueueClient sender;
     private final Consumer consumer;
     private final QueueMessage message;
 
     MpregBroker(QueueClient sender, QueueClient receiver, int bytes, AtomicLong acknowledged) {
+        this(QUEUE, sender, receiver, bytes, acknowledged);
+    }
+
+    MpregBroker(
+            String queue,
+            QueueClient sender,
+            QueueClient receiver,
+            int bytes,
+            AtomicLong acknowledged) {
+        this.queue = queue;
         this.sender = sender;
         this.message = message(bytes);
-        sender.create(QueueSpec.named(QUEUE));
+        sender.create(QueueSpec.named(queue));
         this.consumer =
                 receiver.<Payload>consume(
-                        ConsumerSpec.of(QUEUE).prefetch(1024),
+                        ConsumerSpec.of(queue).prefetch(1024),
                         Payload.class,
                         delivery -> {
                             delivery.ack();
@@ -38,7 +49,7 @@ final class MpregBroker implements Broker {
 
     @Override
     public void send(Confirmation confirmation) {
-        send(sender, QUEUE, message, confirmation);
+        send(sender, queue, message, confirmation);
     }
 
     /** Sends a message to a queue. */

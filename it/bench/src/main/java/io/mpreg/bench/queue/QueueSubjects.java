@@ -1,10 +1,13 @@
 package io.mpreg.bench.queue;
 
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Application;
+import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.RunningNode;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +32,7 @@ final class QueueSubjects implements AutoCloseable {
 
     private static final int PORT = 9480;
     private static final int ARTEMIS_PORT = 9490;
+    private static final int NATS_ROUTE_PORT = 9590;
     private static final String FORCED = "forced before it is confirmed";
 
     private final Path root;
@@ -96,6 +101,71 @@ final class QueueSubjects implements AutoCloseable {
                         new MpregBroker(sender.queues(), receiver.queues(), bytes, acknowledged));
     }
 
+    /** Adds two replicated queues of a cluster: one used at its leader, one at a follower. */
+    void cluster(String on, int size, int port) throws Exception {
+        List<RunningNode> nodes =
+                servers.startCluster(
+                        ClusterSpecs.of(
+                                servers,
+                                "queue",
+                                on,
+                                size,
+                                port,
+                                Map.of(),
+                                Set.of(Application.MPREG)));
+        nodes.forEach(node -> open.push(() -> servers.stop(node)));
+        QueueClient queues = connect(nodes.get(0), "setup").queues();
+        for (String way : List.of(QueueSubject.SOCKET, "follower")) {
+            queues.create(QueueSpec.builder(way).replicas(size).build());
+            String leader = queues.info(way).orElseThrow().leader().orElseThrow();
+            RunningNode node =
+                    nodes.stream()
+                            .filter(
+                                    one ->
+                                            one.spec().node().equals(leader)
+                                                    == way.equals(QueueSubject.SOCKET))
+                            .findFirst()
+                            .orElseThrow();
+            add(
+                    QueueSubject.MPREG,
+                    way,
+                    FORCED + ", on a majority",
+                    n ->
+                            new MpregBroker(
+                                    way,
+                                    connect(node, "sender").queues(),
+                                    connect(node, "receiver").queues(),
+                                    bytes,
+                                    n));
+        }
+    }
+
+    /** Adds a stream of JetStream with a replica on each node of a cluster. */
+    void jetStreamCluster(int size) throws Exception {
+        Optional<Path> binary = NatsServer.binary();
+        if (binary.isEmpty()) {
+            lines.skipped("nats", "not installed");
+            return;
+        }
+        lines.progress("starting nats");
+        List<Integer> routes = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            routes.add(Servers.freePort(i == 0 ? NATS_ROUTE_PORT : routes.get(i - 1) + 1));
+        }
+        Map<String, String> urls = new HashMap<>();
+        for (int i = 0; i < size; i++) {
+            NatsServer server =
+                    NatsServer.clustered(binary.get(), folder.resolve("nats" + i), routes, i);
+            open.push(server);
+            urls.put("nats" + i, server.url());
+        }
+        add(
+                "nats",
+                QueueSubject.SOCKET,
+                "written on a majority, forced every two minutes",
+                n -> new JetStreamBroker(JetStreamBroker.leaderOfNewStream(urls), size, bytes, n));
+    }
+
     private RemoteMpregClient connect(RunningNode node, String application) {
         RemoteMpregClient client =
                 MpregClients.connect(
@@ -149,11 +219,15 @@ final class QueueSubjects implements AutoCloseable {
             return;
         }
         open.push(server);
-        add(name, QueueSubject.SOCKET, guarantee, n -> new JetStreamBroker(server.url(), bytes, n));
+        add(
+                name,
+                QueueSubject.SOCKET,
+                guarantee,
+                n -> new JetStreamBroker(server.url(), 1, bytes, n));
     }
 
     /** RabbitMQ with a quorum queue. */
-    void rabbitMq() throws Exception {
+    void rabbitMq(int nodes) throws Exception {
         Optional<Path> binary = RabbitServer.binary();
         if (binary.isEmpty()) {
             lines.skipped("rabbitmq", "no rabbitmq-server on the PATH");
@@ -167,12 +241,20 @@ final class QueueSubjects implements AutoCloseable {
         lines.progress("starting rabbitmq");
         RabbitServer server = RabbitServer.start(binary.get(), servers.fresh("rabbitmq"));
         open.push(server);
+        List<RabbitServer> others = new ArrayList<>();
+        for (int i = 1; i < nodes; i++) {
+            others.add(server.startPeer(binary.get(), servers.fresh("rabbitmq" + i)));
+            open.push(others.get(i - 1));
+        }
         RabbitQueues rabbit = client.get();
         add(
                 "rabbitmq",
                 QueueSubject.SOCKET,
-                FORCED + "; quorum queue of one node",
+                FORCED + "; quorum queue of " + (nodes == 1 ? "one node" : nodes + " nodes"),
                 n -> rabbit.quorumQueue(server.port(), bytes, n));
+        for (RabbitServer other : others) {
+            other.checkHasReplica();
+        }
     }
 
     private void add(String name, String way, String guarantee, Making making) {

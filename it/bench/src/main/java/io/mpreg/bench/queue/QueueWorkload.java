@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Durable messages from one producer to one consumer that acknowledges each: within a process and
@@ -44,7 +45,7 @@ public final class QueueWorkload implements Workload {
                 line.jetStream();
             }
             if (socket && options.measures("rabbitmq")) {
-                line.rabbitMq();
+                line.rabbitMq(1);
             }
             int rounds = options.number("rounds", 5);
             double warmUp = options.number("warm-up", quick ? 2 : 10);
@@ -54,11 +55,11 @@ public final class QueueWorkload implements Workload {
             settings.put("bytes", bytes);
             settings.put("inFlight", inFlight);
             settings.put("on", product.label());
-            print(lines, line.contenders(), settings);
+            print(lines, line.contenders(), settings, QueueWorkload::target);
         }
     }
 
-    private static void rounds(
+    static void rounds(
             Lines lines, List<QueueSubject> contenders, double warmUp, double seconds, int rounds)
             throws Exception {
         lines.progress("warming up");
@@ -76,8 +77,11 @@ public final class QueueWorkload implements Workload {
         }
     }
 
-    private static void print(
-            Lines lines, List<QueueSubject> contenders, Map<String, Object> settings) {
+    static void print(
+            Lines lines,
+            List<QueueSubject> contenders,
+            Map<String, Object> settings,
+            ToDoubleFunction<QueueSubject> target) {
         for (QueueSubject one : contenders) {
             Map<String, Object> all = new LinkedHashMap<>(settings);
             all.put("way", one.way());
@@ -96,7 +100,7 @@ public final class QueueWorkload implements Workload {
                             peer.name(),
                             mpreg.rates(),
                             peer.rates(),
-                            target(peer),
+                            target.applyAsDouble(peer),
                             Map.of("way", mpreg.way(), "guarantee", peer.guarantee()));
                 }
             }

@@ -5,6 +5,7 @@ import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.Product;
+import io.mpreg.bench.server.QuickStart;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.client.RemoteMpregClient;
 import java.io.IOException;
@@ -96,27 +97,14 @@ public final class OutboxKillWorkload implements Workload {
     private static List<String> archiveClasses(Testbed bed, Customers customers, InvoiceAudit audit)
             throws Exception {
         Path archive = bed.spec().folder().resolve("classes.jsa");
-        bed.start(quickStart("-XX:ArchiveClassesAtExit=" + archive));
+        bed.start(QuickStart.recording(archive));
         customers.place(ORDERS_BEFORE_KILL, OutboxKillWorkload::cents).join();
         if (customers.confirmed().isEmpty()) {
             throw new IOException("the desk takes no orders, see " + bed.spec().folder());
         }
         Polling.until("the first invoices", () -> audit.ordersWithoutInvoice() == 0);
         bed.stop();
-        return quickStart("-XX:SharedArchiveFile=" + archive);
-    }
-
-    private static List<String> quickStart(String classDataSharing) {
-        return List.of(
-                "-Xms512m",
-                "-XX:MetaspaceSize=256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:CompileThresholdScaling=4",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:+AllowArchivingWithJavaAgent",
-                "-Xlog:disable",
-                classDataSharing);
+        return QuickStart.using(archive);
     }
 
     private static long cents(long number) {

@@ -1,0 +1,50 @@
+package io.mpreg.bench.queue;
+
+import io.mpreg.bench.Options;
+import io.mpreg.bench.Workload;
+import io.mpreg.bench.report.Lines;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * Messages through a queue with three replicas on one machine. Producer and consumer connect to the
+ * leader; for MPREG also to a follower.
+ */
+public final class ReplicatedQueueWorkload implements Workload {
+    private static final int PORT = 9480;
+    private static final int NODES = 3;
+
+    private final Path root;
+
+    public ReplicatedQueueWorkload(Path root) {
+        this.root = root;
+    }
+
+    @Override
+    public void measure(Options options, Lines lines) throws Exception {
+        boolean quick = options.flags().contains("--quick");
+        String on = options.settings().getOrDefault("on", "liberty");
+        int bytes = options.number("bytes", 1024);
+        int inFlight = options.number("in-flight", 512);
+        try (QueueSubjects subjects = new QueueSubjects(root, lines, bytes, inFlight)) {
+            if (options.measures("nats")) {
+                subjects.jetStreamCluster(NODES);
+            }
+            if (options.measures("rabbitmq")) {
+                subjects.rabbitMq(NODES);
+            }
+            subjects.cluster(on, NODES, options.number("port", PORT));
+            QueueWorkload.rounds(
+                    lines,
+                    subjects.contenders(),
+                    options.number("warm-up", quick ? 3 : 25),
+                    options.number("seconds", quick ? 1 : 4),
+                    options.number("rounds", 5));
+            QueueWorkload.print(
+                    lines,
+                    subjects.contenders(),
+                    Map.of("bytes", bytes, "inFlight", inFlight, "on", on, "replicas", NODES),
+                    peer -> peer.name().equals("rabbitmq") ? 2 : 1);
+        }
+    }
+}
