@@ -104,6 +104,7 @@ final class ProtocolClient implements RemoteMpregClient {
 
     private void push(String op, Fields frame) {
         switch (op) {
+            case "node.leaving" -> connection.drainLink();
             case "message" -> topics.message(frame);
             case "subscription.ended" -> topics.ended(frame);
             case "consumer.ended" -> queues.ended(frame);

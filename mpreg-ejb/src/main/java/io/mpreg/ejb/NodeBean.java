@@ -14,6 +14,7 @@ import io.mpreg.ejb.federation.FederationSockets;
 import io.mpreg.ejb.federation.GuardedDials;
 import io.mpreg.ejb.federation.LinkBreakers;
 import io.mpreg.ejb.health.NodeVitals;
+import io.mpreg.ejb.session.Departure;
 import io.mpreg.ejb.session.EndpointWatch;
 import io.mpreg.ejb.session.ExposureCheck;
 import io.mpreg.ejb.session.SessionAcceptor;
@@ -67,6 +68,7 @@ public class NodeBean {
     private @Nullable LocalNode node;
     private @Nullable BridgePublication bridge;
     private @Nullable EndpointWatch watch;
+    private @Nullable Departure departure;
     private @Nullable Fabric fabric;
 
     @Resource ManagedThreadFactory threads;
@@ -95,6 +97,12 @@ public class NodeBean {
             node = opened(configuration, platform);
             if (fabric != null) {
                 admitMembers(fabric, node);
+                departure =
+                        new Departure(
+                                ManagementFactory.getPlatformMBeanServer(),
+                                platform.platform(),
+                                node::prepareToLeave,
+                                node::stay);
             }
             node.onApplicationStopped(platform.workers()::renew);
             running.started(node);
@@ -108,6 +116,7 @@ public class NodeBean {
                     EndpointWatch.of(
                             node.sessions(),
                             platform.platform().timers(),
+                            departure,
                             fabric == null ? pauseLinks : pauseLinks.andThen(fabric::pause));
             NodeRegistry.publish(node);
             bridge = BridgePublication.publish(node);
@@ -140,6 +149,10 @@ public class NodeBean {
         if (watch != null) {
             watch.close();
             watch = null;
+        }
+        if (departure != null) {
+            departure.close();
+            departure = null;
         }
         office.shut();
         vitals.end();

@@ -37,6 +37,8 @@ public final class Connection implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
     private static final String LOST = "the connection is lost";
+    private static final Duration DRAIN_POLL = Duration.ofMillis(20);
+
     private final Connector connector;
     private final ClientSettings settings;
     private final ClientThreads threads;
@@ -178,6 +180,9 @@ public final class Connection implements AutoCloseable {
         }
         try {
             Attempt attempt = usable;
+            if (attempt != null && !attempt.takesAtOnce(request)) {
+                attempt = null;
+            }
             if (attempt == null && isTooLate(request)) {
                 return ClientFailures.unavailable(LOST);
             }
@@ -221,6 +226,21 @@ public final class Connection implements AutoCloseable {
         }
     }
 
+    /**
+     * Holds new requests for the next link, and closes the current one when its requests are
+     * answered.
+     */
+    public void drainLink() {
+        Attempt attempt;
+        synchronized (lock) {
+            attempt = current;
+        }
+        if (attempt != null) {
+            attempt.draining = true;
+            attempt.endWhenDrained();
+        }
+    }
+
     /** Closes the current link as if it had broken. */
     void dropLink() {
         Attempt attempt = usable;
@@ -246,7 +266,7 @@ public final class Connection implements AutoCloseable {
     private void recheck(PendingRequests.Entry entry) {
         Attempt attempt = usable;
         if (attempt != null) {
-            attempt.sendOnce(entry);
+            attempt.sendParked();
         } else if (state == ConnectionState.CLOSED) {
             entry.fail(ClientFailures.unavailable("the client is closed"));
         }
@@ -323,6 +343,11 @@ public final class Connection implements AutoCloseable {
         private final long number;
         private volatile @Nullable Link link;
         private volatile boolean over;
+        private volatile boolean draining;
+
+        /** True once the requests that waited for this link are sent. */
+        private volatile boolean caughtUp;
+
         private final LeaderFollower leader = new LeaderFollower(threads);
         private final FrameDispatcher dispatcher =
                 new FrameDispatcher(pending, pushes, leader, connector.target(), () -> !over);
@@ -391,9 +416,36 @@ public final class Connection implements AutoCloseable {
                 backoff.reset();
             }
             heartbeat.start(heartbeatInterval);
-            for (PendingRequests.Entry entry : pending.all()) {
-                sendOnce(entry);
+            sendParked();
+            caughtUp = true;
+        }
+
+        /* A new request must not pass those that have waited. */
+        boolean takesAtOnce(Request request) {
+            return (caughtUp && !draining) || request.isBound();
+        }
+
+        synchronized void sendParked() {
+            if (!draining) {
+                pending.all().forEach(this::sendOnce);
             }
+        }
+
+        /* Acknowledgements never cease, and their deliveries return to the queue. */
+        void endWhenDrained() {
+            threads.after(
+                    DRAIN_POLL,
+                    () -> {
+                        if (pending.all().stream()
+                                .anyMatch(
+                                        entry ->
+                                                entry.isCarriedBy(this)
+                                                        && entry.isFor(number + 1))) {
+                            endWhenDrained();
+                        } else {
+                            end("the node is leaving");
+                        }
+                    });
         }
 
         /** Sends a request of the connection itself, even if the link is not ready. */

@@ -39,7 +39,7 @@ public record RemoteReplicas(Connection connection) implements ReplicaClient {
     }
 
     private Fields ask(Request request) {
-        return ClientFailures.await(connection.request(request));
+        return ClientFailures.awaitNewOperation(request.op(), connection.request(request));
     }
 
     private static ReplicaGroup group(Fields row) {

@@ -32,9 +32,12 @@ public final class Feature {
     /** The roles of the caller in invocations. */
     public static final String ROLES = "roles";
 
+    /** The push {@code node.leaving}, on which the client moves to another node. */
+    public static final String LEAVING = "leaving";
+
     /** All features of this version. */
     public static final List<String> ALL =
-            List.of(CALLS, ACKS, PARTS, PACKING, PRINCIPAL, REFERENCES, RELEASE, ROLES);
+            List.of(CALLS, ACKS, PARTS, PACKING, PRINCIPAL, REFERENCES, RELEASE, ROLES, LEAVING);
 
     private Feature() {}
 }

@@ -49,16 +49,27 @@ public final class EndpointWatch implements AutoCloseable {
     /**
      * Starts watching, or returns null if the server has no such MBean and needs no watch.
      *
+     * @param departure the work that precedes the closing; null for none
      * @param cluster told at each poll whether the server is paused
      */
     public static @Nullable EndpointWatch of(
-            Sessions sessions, Timers timers, Consumer<Boolean> cluster) {
+            Sessions sessions,
+            Timers timers,
+            @Nullable Departure departure,
+            Consumer<Boolean> cluster) {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         try {
             ObjectName endpoints =
                     new ObjectName("WebSphere:feature=kernel,name=ServerEndpointControl");
             return beans.isRegistered(endpoints)
-                    ? new EndpointWatch(sessions, timers, () -> isPaused(beans, endpoints), cluster)
+                    ? new EndpointWatch(
+                            sessions,
+                            timers,
+                            () ->
+                                    departure == null
+                                            ? isPaused(beans, endpoints)
+                                            : departure.isComplete(isPaused(beans, endpoints)),
+                            cluster)
                     : null;
         } catch (JMException e) {
             throw new IllegalStateException("invalid MBean name", e);

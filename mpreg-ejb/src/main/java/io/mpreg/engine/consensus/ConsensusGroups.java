@@ -297,6 +297,12 @@ public final class ConsensusGroups implements AutoCloseable {
         replicas.leave();
     }
 
+    /** Undoes {@link #leave}. */
+    public void stay() {
+        replicas.stay();
+        directory.announceHost(true);
+    }
+
     @Override
     public void close() {
         replicas.close();

@@ -205,6 +205,11 @@ final class HostedReplicas {
         awaitAll(replica -> replica.leave());
     }
 
+    synchronized void stay() {
+        closed = false;
+        byToken.values().forEach(replica -> replica.stay());
+    }
+
     void close() {
         try {
             leave();

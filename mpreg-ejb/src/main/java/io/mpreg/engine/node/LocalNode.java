@@ -211,7 +211,31 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        Shutdown.closeAll(List.<AutoCloseable>of(systems.replicas()::leave, sessions, systems));
+        Shutdown.closeAll(List.<AutoCloseable>of(this::handOver, sessions, systems));
+    }
+
+    /**
+     * Moves clients and queues to other nodes while the server still has its connections. It blocks
+     * for a bounded time.
+     */
+    public void prepareToLeave() {
+        systems.cluster()
+                .filter(cluster -> cluster.members().size() > 1)
+                .ifPresent(
+                        cluster -> {
+                            cluster.await(sessions.drain());
+                            handOver();
+                        });
+    }
+
+    /** Takes clients and queues again after {@link #prepareToLeave}. */
+    public void stay() {
+        systems.replicas().stay();
+        sessions.resume();
+    }
+
+    private void handOver() {
+        systems.replicas().leave();
     }
 
     private SessionClient sessionClient(Caller caller) {

@@ -49,6 +49,11 @@ public final class QueueReplicas implements AutoCloseable {
         queues.ifPresent(all -> all.groups().leave());
     }
 
+    /** Undoes {@link #leave}. */
+    public void stay() {
+        queues.ifPresent(all -> all.groups().stay());
+    }
+
     @Override
     public void close() {
         queues.ifPresent(all -> all.groups().close());

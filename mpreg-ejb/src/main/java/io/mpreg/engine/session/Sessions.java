@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -46,6 +47,7 @@ public final class Sessions implements AutoCloseable {
     private final OperationTable operations = OperationTable.all();
     private final Set<SessionCore> open;
     private volatile boolean closed;
+    private volatile boolean draining;
 
     public Sessions(
             SessionSettings settings,
@@ -127,7 +129,7 @@ public final class Sessions implements AutoCloseable {
      * @throws io.mpreg.api.MpregUnavailableException if the node is stopping
      */
     public Session open(Caller caller, Channel channel, Dialect dialect) {
-        if (closed) {
+        if (closed || (draining && caller.origin() == Caller.Origin.REMOTE)) {
             throw stopping();
         }
         SessionClient client = clients.client(caller);
@@ -211,6 +213,16 @@ public final class Sessions implements AutoCloseable {
                 session.close(CloseCode.GOING_AWAY, reason);
             }
         }
+    }
+
+    /** Asks remote clients to move to another node, and takes no new one until {@link #resume}. */
+    public CompletableFuture<Void> drain() {
+        draining = true;
+        return new SessionDrain(open, host.platform().timers()).start();
+    }
+
+    public void resume() {
+        draining = false;
     }
 
     /** Ends every session, on the calling thread. */

@@ -141,6 +141,11 @@ public final class RaftReplica {
                         thread);
     }
 
+    /** Undoes {@link #leave}. */
+    public void stay() {
+        thread.execute(() -> Optional.ofNullable(run).ifPresent(RaftRun::stay));
+    }
+
     /** Stops the replica, and deletes its data if it is {@code removed} from its group. */
     public CompletableFuture<Void> close(boolean removed) {
         thread.execute(

@@ -153,7 +153,10 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         return Optional.ofNullable(leading).map(term -> term.rules.place(wanted));
     }
 
-    /** Gives up the leadership for good; the result completes when the replica does not lead. */
+    /**
+     * Gives up the leadership until {@link #stay}; the result completes when the replica does not
+     * lead.
+     */
     CompletableFuture<Void> leave() {
         links.stopping = true;
         LeaderTerm term = leading;
@@ -162,6 +165,10 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         step(() -> term.handOver(any -> true));
         return term.ended;
+    }
+
+    void stay() {
+        links.stopping = false;
     }
 
     void stop() {
