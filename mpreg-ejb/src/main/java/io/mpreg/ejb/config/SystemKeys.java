@@ -148,6 +148,7 @@ final class SystemKeys {
                 keys.size("mpreg.monitor.max-bytes", preset.maxBytes(), 1, LARGE),
                 levels,
                 shares,
-                keys.duration("mpreg.monitor.interval", preset.interval(), SHORT, DAY));
+                keys.duration("mpreg.monitor.interval", preset.interval(), SHORT, DAY),
+                AlertKeys.read(keys));
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.ejb.config;
 
+import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
@@ -77,10 +78,16 @@ final class TransportKeys {
                         keys.number(key + "probes", breaker.probes(), 1, MANY),
                         keys.number(key + "successes", breaker.successes(), 1, MANY));
         return new LinkSettings(
-                breaking,
+                keys.flag("mpreg.transport.breaker", true) ? breaking : breaking.manual(),
                 keys.number("mpreg.transport.remembered", preset.remembered(), 1, MANY),
                 keys.duration("mpreg.transport.expiry", preset.expiry(), SECOND, HOUR),
-                keys.duration("mpreg.transport.sweep", preset.sweep(), SECOND, HOUR));
+                keys.duration("mpreg.transport.sweep", preset.sweep(), SECOND, HOUR),
+                keys.number(
+                        "mpreg.transport.request-history",
+                        preset.history(),
+                        0,
+                        EventQuery.MAX_LIMIT),
+                keys.flag("mpreg.transport.health", preset.health()));
     }
 
     /**

@@ -70,6 +70,9 @@ public class NodeHealth {
         if (!health.shortages().isEmpty()) {
             response.withData("shortages", String.join("; ", health.shortages()));
         }
+        if (!health.reasons().isEmpty()) {
+            response.withData("reasons", String.join("; ", health.reasons()));
+        }
         health.systems()
                 .forEach(
                         (system, state) ->

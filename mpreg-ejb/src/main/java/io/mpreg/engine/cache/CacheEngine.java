@@ -27,6 +27,7 @@ import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.Router;
@@ -41,6 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -248,5 +250,10 @@ public final class CacheEngine implements AutoCloseable {
             last.cancel();
         }
         receivers.forEach((receiver, pattern) -> router.remove(pattern, receiver));
+    }
+
+    /** Reports the loads under way. */
+    public void activities(Consumer<Activity> sink) {
+        core.loader().activities(sink);
     }
 }

@@ -52,6 +52,11 @@ public final class DataSources {
                     ? reader.reads(Action.CACHE_READ, region)
                     : readsSource(reader, Action.CACHE_READ, payload, "region");
         }
+        if (name.startsWith("mpreg.monitoring.")
+                && field(payload, "subjectKind").filter("queue"::equals).isPresent()) {
+            return reader.oversees()
+                    && field(payload, "subject").filter(reader::seesQueue).isPresent();
+        }
         if (name.startsWith("mpreg.rpc.")) {
             if (reader.overseesAllCalls() || (own && reader.grant(Action.CALL).isTotal())) {
                 return true;

@@ -1,6 +1,7 @@
 package io.mpreg.engine.monitor;
 
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.HybridClock;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,9 @@ final class EventRing {
      */
     private final @Nullable Sized[] sizeCache = new Sized[SIZE_CACHE_SLOTS];
 
+    /** Null while the node has no peers. */
+    private volatile @Nullable HybridTimes hybrid;
+
     EventRing(int capacity, long maxBytes, Clock clock) {
         this.capacity = capacity;
         this.stamps = new long[capacity];
@@ -66,6 +71,11 @@ final class EventRing {
         this.events = new RingEntry[capacity];
         this.maxBytes = maxBytes;
         this.clock = clock;
+    }
+
+    /** Stores the reading of a hybrid clock with each event from now on. */
+    void orderBy(HybridClock order) {
+        hybrid = new HybridTimes(order, new long[capacity]);
     }
 
     void add(Event event) {
@@ -114,11 +124,26 @@ final class EventRing {
     /** Returns the matching events, oldest first. */
     List<RecordedEvent> select(Predicate<Event> test) {
         List<RecordedEvent> found = new ArrayList<>();
-        for (int slot = 0; slot < capacity; slot++) {
-            read(slot, test, found);
-        }
+        scan(0, test, found::add);
         found.sort(Comparator.comparingLong(RecordedEvent::sequence));
         return found;
+    }
+
+    /**
+     * Visits the matching events, roughly newest first. Runs that begin before a place may be
+     * skipped.
+     */
+    void scan(long from, Predicate<Event> test, Consumer<RecordedEvent> found) {
+        long end = next.get();
+        int slot = slot(end);
+        for (long left = Math.min(capacity, end - from); left > 0; left--) {
+            slot = (slot == 0 ? capacity : slot) - 1;
+            read(slot, test, found);
+        }
+    }
+
+    int capacity() {
+        return capacity;
     }
 
     /** Returns the number of places ever reserved. */
@@ -135,7 +160,7 @@ final class EventRing {
         return next.get() - place;
     }
 
-    private void read(int slot, Predicate<Event> test, List<RecordedEvent> found) {
+    private void read(int slot, Predicate<Event> test, Consumer<RecordedEvent> found) {
         while (true) {
             long stamp = (long) STAMP.getAcquire(stamps, slot);
             if (stamp == 0 || isWriting(stamp)) {
@@ -144,13 +169,17 @@ final class EventRing {
             RingEntry what = events[slot];
             long at = millis[slot];
             int size = sizes[slot];
+            HybridTimes times = hybrid;
+            long latest = times == null ? 0 : times.bySlot[slot];
             VarHandle.acquireFence();
             if ((long) STAMP.getOpaque(stamps, slot) == stamp) {
                 long sequence = stamp / 2 - 1;
                 if (what instanceof EventRun run) {
-                    read(run, sequence, size, test, found);
+                    read(run, sequence, latest, size / run.capacity(), test, found);
                 } else if (what instanceof Event event && test.test(event)) {
-                    found.add(new RecordedEvent(sequence, at, size, event));
+                    found.accept(
+                            new RecordedEvent(
+                                    sequence, at, HybridClock.stamp(latest, at), size, event));
                 }
                 return;
             }
@@ -160,16 +189,17 @@ final class EventRing {
     private static void read(
             EventRun run,
             long sequence,
-            int bytes,
+            long latest,
+            int size,
             Predicate<Event> test,
-            List<RecordedEvent> found) {
-        int count = run.size();
-        for (int i = 0; i < count; i++) {
+            Consumer<RecordedEvent> found) {
+        for (int i = run.size() - 1; i >= 0; i--) {
             Event event = run.event(i);
             if (test.test(event)) {
-                found.add(
+                long at = run.millis(i);
+                found.accept(
                         new RecordedEvent(
-                                sequence + i, run.millis(i), bytes / run.capacity(), event));
+                                sequence + i, at, HybridClock.stamp(latest, at), size, event));
             }
         }
     }
@@ -195,6 +225,10 @@ final class EventRing {
                 events[slot] = what;
                 millis[slot] = now;
                 sizes[slot] = size;
+                HybridTimes times = hybrid;
+                if (times != null) {
+                    times.bySlot[slot] = times.clock.latest();
+                }
                 STAMP.setRelease(stamps, slot, mine);
                 if (change != 0) {
                     bytes.add(change);
@@ -281,4 +315,7 @@ final class EventRing {
     }
 
     private record Sized(Map<String, String> details, long bytes) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record HybridTimes(HybridClock clock, long[] bySlot) {}
 }

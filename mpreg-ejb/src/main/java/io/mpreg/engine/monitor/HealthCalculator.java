@@ -4,8 +4,10 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.monitor.HealthReport.SystemHealth;
 import io.mpreg.api.monitor.HealthStatus;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -27,6 +29,7 @@ final class HealthCalculator {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final Map<MpregSystem, SystemHealth> systems = new EnumMap<>(MpregSystem.class);
+    private final List<String> reasons = new ArrayList<>();
     private double sum;
     private int judged;
 
@@ -45,6 +48,17 @@ final class HealthCalculator {
             score = score(reading.errorRate(), errorsOnly ? 0 : p95Ms);
             sum += score;
             judged++;
+            if (status(score) != HealthStatus.HEALTHY) {
+                reasons.add(
+                        String.format(
+                                Locale.ROOT,
+                                "%s is %s: %.0f %% of %d recent operations failed, and the 95th percentile of their latency is %.0f ms",
+                                system.label(),
+                                status(score),
+                                100 * reading.errorRate(),
+                                reading.recent(),
+                                p95Ms));
+            }
         }
         systems.put(
                 system,
@@ -60,8 +74,11 @@ final class HealthCalculator {
      * Returns the node's health.
      *
      * @param shortages the scarce resources; each one degrades the node
+     * @param outages the missing members, links and storage; each one degrades the node, too
      */
-    HealthReport report(List<String> shortages) {
+    HealthReport report(List<String> shortages, List<String> outages) {
+        reasons.addAll(shortages);
+        reasons.addAll(outages);
         Map<HealthStatus, Integer> counts = new EnumMap<>(HealthStatus.class);
         for (HealthStatus status : HealthStatus.values()) {
             counts.put(status, 0);
@@ -72,10 +89,11 @@ final class HealthCalculator {
                 counts.getOrDefault(HealthStatus.UNAVAILABLE, 0) == systems.size()
                         ? HealthStatus.UNAVAILABLE
                         : status(score);
-        if (!shortages.isEmpty() && status != HealthStatus.CRITICAL) {
+        if (!(shortages.isEmpty() && outages.isEmpty()) && status != HealthStatus.CRITICAL) {
             status = HealthStatus.DEGRADED;
         }
-        return new HealthReport(status, score, Map.copyOf(systems), Map.copyOf(counts), shortages);
+        return new HealthReport(
+                status, score, Map.copyOf(systems), Map.copyOf(counts), shortages, reasons);
     }
 
     /*

@@ -2,6 +2,10 @@ package io.mpreg.engine.monitor;
 
 import io.mpreg.api.MpregSystem;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 
@@ -18,13 +22,17 @@ final class Interactions {
             new AtomicReferenceArray<>(SYSTEMS.length * SYSTEMS.length);
 
     void count(MpregSystem from, MpregSystem to, boolean success, long nanos) {
+        meter(from, to).count(success, nanos);
+    }
+
+    Meter meter(MpregSystem from, MpregSystem to) {
         int index = from.ordinal() * SYSTEMS.length + to.ordinal();
         Meter meter = meters.get(index);
         if (meter == null) {
             meters.compareAndSet(index, null, new Meter());
             meter = meters.get(index);
         }
-        meter.count(success, nanos);
+        return meter;
     }
 
     void rotate(Duration interval) {
@@ -40,5 +48,34 @@ final class Interactions {
                 sink.accept(from + "." + SYSTEMS[i % SYSTEMS.length].label(), meter);
             }
         }
+    }
+
+    /** Returns the figures of each pair, for a window of the given length. */
+    List<PairReading> read(double seconds) {
+        List<PairReading> all = new ArrayList<>();
+        for (int i = 0; i < meters.length(); i++) {
+            Meter meter = meters.get(i);
+            if (meter != null) {
+                MeterSnapshot figures = meter.read();
+                Map<Long, Long> latencies = new HashMap<>();
+                meter.window()
+                        .recordedValues()
+                        .forEach(
+                                step ->
+                                        latencies.put(
+                                                step.getValueIteratedTo(),
+                                                step.getCountAtValueIteratedTo()));
+                double rate = figures.recent() / seconds;
+                all.add(
+                        new PairReading(
+                                SYSTEMS[i / SYSTEMS.length],
+                                SYSTEMS[i % SYSTEMS.length],
+                                figures.operations(),
+                                rate,
+                                rate * figures.errorRate(),
+                                latencies));
+            }
+        }
+        return all;
     }
 }

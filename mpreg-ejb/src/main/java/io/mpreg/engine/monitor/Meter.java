@@ -51,6 +51,29 @@ final class Meter {
         }
     }
 
+    /** Counts successful operations of one latency. */
+    void countMany(long count, long nanos) {
+        operations.add(count);
+        latencies.recordValueWithCount(Math.max(0, Math.min(nanos, MAX_NANOS)), count);
+    }
+
+    /** Counts the later failure of operations that are counted already. */
+    void countFailures(long count) {
+        errors.add(count);
+    }
+
+    /** Returns a copy of the window's latencies. */
+    Histogram window() {
+        synchronized (lock) {
+            collect();
+            Histogram sum = histogram();
+            for (Histogram interval : histograms) {
+                sum.add(interval);
+            }
+            return sum;
+        }
+    }
+
     /** Adds an external counter of operations. */
     void alsoCounts(LongSupplier more) {
         externalCounts.add(more);
@@ -109,11 +132,7 @@ final class Meter {
 
     MeterSnapshot read() {
         synchronized (lock) {
-            collect();
-            Histogram all = histogram();
-            for (Histogram histogram : histograms) {
-                all.add(histogram);
-            }
+            Histogram all = window();
             int first = (at + 1) % WINDOW;
             long failed = errors.sum();
             long total = Math.max(failed, operations());

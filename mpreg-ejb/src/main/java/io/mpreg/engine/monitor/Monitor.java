@@ -2,6 +2,7 @@ package io.mpreg.engine.monitor;
 
 import io.mpreg.api.MpregSystem;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records events.
@@ -84,4 +85,9 @@ public interface Monitor {
 
     /** Counts the first {@code count} placed events, which must share one type and system. */
     default void countAll(Event[] events, int count) {}
+
+    /** Returns the tracer; null if the server has none. */
+    default @Nullable Spans spans() {
+        return null;
+    }
 }

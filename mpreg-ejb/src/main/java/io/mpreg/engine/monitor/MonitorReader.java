@@ -3,18 +3,23 @@ package io.mpreg.engine.monitor;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.monitor.ClusterAnswer;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.alert.AlertType;
+import io.mpreg.engine.alert.Alerts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The monitor API over the stored events and meters of this node. */
-final class MonitorReader implements MonitorClient {
+public final class MonitorReader implements MonitorClient {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -28,24 +33,17 @@ final class MonitorReader implements MonitorClient {
 
     @Override
     public List<MonitorEvent> timelineOfCorrelation(String correlationId) {
-        IdMatch id = new IdMatch(correlationId);
-        return timeline(event -> id.matches(event.correlationId()));
+        return timeline(TimelineKey.CORRELATION, correlationId).items();
     }
 
     @Override
     public List<MonitorEvent> timelineOf(String trackingId) {
-        IdMatch id = new IdMatch(trackingId);
-        return timeline(event -> id.matches(event.trackingId()));
+        return timeline(TimelineKey.TRACKING, trackingId).items();
     }
 
     @Override
     public List<MonitorEvent> timelineOfMessage(Ulid messageId) {
-        IdMatch id = new IdMatch(messageId.toString());
-        return timeline(
-                event ->
-                        id.matches(event.trackingId())
-                                || id.matches(event.correlationId())
-                                || id.matches(event.details().getOrDefault("messageId", "")));
+        return timeline(TimelineKey.MESSAGE, messageId.toString()).items();
     }
 
     @Override
@@ -58,7 +56,7 @@ final class MonitorReader implements MonitorClient {
                 health.addUnknown(system);
             }
         }
-        return health.report(monitor.shortages());
+        return health.report(monitor.shortages(), monitor.alerts().outages());
     }
 
     @Override
@@ -85,11 +83,46 @@ final class MonitorReader implements MonitorClient {
         metrics.put(name + ".p99Ms", reading.p99() / NANOS_PER_MILLI);
     }
 
-    private List<MonitorEvent> timeline(Predicate<Event> test) {
-        return monitor.ring().select(test).stream().map(this::shown).toList();
+    @Override
+    public ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {
+        return new ClusterAnswer<>(recorded(key, id).stream().map(this::shown).toList(), List.of());
     }
 
-    private MonitorEvent shown(RecordedEvent noted) {
+    /** Returns the stored events of a timeline, oldest first. */
+    public List<RecordedEvent> recorded(TimelineKey key, String text) {
+        IdMatch id = new IdMatch(text);
+        return monitor.ring()
+                .select(
+                        event ->
+                                switch (key) {
+                                    case TRACKING -> id.matches(event.trackingId());
+                                    case CORRELATION -> id.matches(event.correlationId());
+                                    case MESSAGE ->
+                                            id.matches(event.trackingId())
+                                                    || id.matches(event.correlationId())
+                                                    || text.equals(
+                                                            event.details().get("messageId"));
+                                });
+    }
+
+    /** Visits the matching events, roughly newest first. */
+    public void scan(Predicate<Event> test, Consumer<RecordedEvent> sink) {
+        monitor.ring().scan(0, test, sink);
+    }
+
+    /** Reports the latency and the error rate of each system with enough operations. */
+    void measure(Alerts.Readings readings) {
+        for (MpregSystem system : MpregSystem.values()) {
+            MeterSnapshot reading = monitor.meter(system).read();
+            if (reading.recent() >= HealthCalculator.MIN_OPERATIONS) {
+                readings.add(AlertType.LATENCY, system.label(), reading.p95() / 1e9);
+                readings.add(AlertType.ERROR_RATE, system.label(), reading.errorRate());
+            }
+        }
+    }
+
+    /** Converts a stored event for the API. */
+    public MonitorEvent shown(RecordedEvent noted) {
         Event event = noted.event();
         return new MonitorEvent(
                 event.trackingId().toString(),

@@ -1,6 +1,7 @@
 package io.mpreg.engine.monitor;
 
 import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.alert.AlertSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -14,13 +15,15 @@ import java.util.Objects;
  * @param sampling the share of correlations to store for each system, 0 to 1; 1 if absent. All
  *     events are counted regardless
  * @param interval the interval over which rates are measured
+ * @param alerts the thresholds of alerts
  */
 public record MonitorSettings(
         int capacity,
         long maxBytes,
         Map<MpregSystem, MonitorLevel> levels,
         Map<MpregSystem, Double> sampling,
-        Duration interval) {
+        Duration interval,
+        AlertSettings alerts) {
 
     private static final Duration MAX_INTERVAL = Duration.ofDays(365);
 
@@ -52,6 +55,16 @@ public record MonitorSettings(
         }
     }
 
+    /** Creates settings with the default alerts. */
+    public MonitorSettings(
+            int capacity,
+            long maxBytes,
+            Map<MpregSystem, MonitorLevel> levels,
+            Map<MpregSystem, Double> sampling,
+            Duration interval) {
+        this(capacity, maxBytes, levels, sampling, interval, AlertSettings.defaults());
+    }
+
     public static MonitorSettings defaults() {
         return new MonitorSettings(50_000, 32L << 20, Map.of(), Map.of(), Duration.ofSeconds(5));
     }
@@ -60,13 +73,13 @@ public record MonitorSettings(
     public MonitorSettings level(MpregSystem system, MonitorLevel level) {
         Map<MpregSystem, MonitorLevel> more = new java.util.HashMap<>(levels);
         more.put(system, level);
-        return new MonitorSettings(capacity, maxBytes, more, sampling, interval);
+        return new MonitorSettings(capacity, maxBytes, more, sampling, interval, alerts);
     }
 
     /** Returns a copy with another sampling share for one system. */
     public MonitorSettings sampling(MpregSystem system, double share) {
         Map<MpregSystem, Double> more = new java.util.HashMap<>(sampling);
         more.put(system, share);
-        return new MonitorSettings(capacity, maxBytes, levels, more, interval);
+        return new MonitorSettings(capacity, maxBytes, levels, more, interval, alerts);
     }
 }

@@ -2,20 +2,24 @@ package io.mpreg.engine.monitor;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.monitor.MonitorClient;
+import io.mpreg.engine.alert.Alerts;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The monitor of one node: a ring of the latest events, and meters.
@@ -41,7 +45,14 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     private final Map<String, Supplier<? extends Number>> gauges = new ConcurrentHashMap<>();
     private final List<Supplier<Optional<String>>> shortages = new CopyOnWriteArrayList<>();
     private final List<Meter> watchedCounters = new CopyOnWriteArrayList<>();
-    private final MonitorClient client;
+    private final MonitorReader client;
+    private final Activities activities = new Activities();
+    private final PairFinder pairs;
+    private final Alerts alerts;
+    private final Clock wall;
+    private final long startedAt;
+    private @Nullable HybridClock order;
+    private volatile @Nullable Spans spans;
     private Timers.Timer timer;
     private volatile boolean closed;
 
@@ -55,7 +66,12 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         for (int i = 0; i < meters.length; i++) {
             meters[i] = new Meter();
         }
+        this.wall = platform.clock();
+        this.startedAt = wall.nanos();
+        this.pairs = new PairFinder(ring, interactions, settings, node.node());
+        this.alerts = new Alerts(settings.alerts(), node.node(), wall, ulids);
         this.client = new MonitorReader(this, node);
+        alerts.watch(client::measure);
         this.timer = timers.schedule(settings.interval(), this::rotate);
     }
 
@@ -146,8 +162,58 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         }
     }
 
-    /** Returns the view for applications and operators. */
-    public MonitorClient client() {
+    @Override
+    public @Nullable Spans spans() {
+        return spans;
+    }
+
+    /** Sends spans to a tracer from now on. */
+    public void traceWith(Spans tracer) {
+        spans = tracer;
+    }
+
+    /** Orders events by the clock of the cluster. Call it before {@link #clock}. */
+    public synchronized void orderBy(HybridClock clock) {
+        order = clock;
+        ring.orderBy(clock);
+    }
+
+    /** Returns the clock that orders this node's events among those of other nodes and clusters. */
+    public synchronized HybridClock clock() {
+        if (order == null) {
+            orderBy(new HybridClock(wall));
+        }
+        return Objects.requireNonNull(order);
+    }
+
+    public Alerts alerts() {
+        return alerts;
+    }
+
+    public Activities activities() {
+        return activities;
+    }
+
+    /** Returns the figures of each pair of systems, after counting their latest interactions. */
+    public List<PairReading> pairs() {
+        pairs.update();
+        double interval = settings.interval().toNanos() / 1e9;
+        double uptime = (wall.nanos() - startedAt) / 1e9;
+        return interactions.read(
+                Math.min(Math.max(1, uptime), (Meter.WINDOW - 1) * interval + uptime % interval));
+    }
+
+    /**
+     * Counts the latest interactions and evaluates the alerts. A worker calls this once in each
+     * interval.
+     */
+    public void review() {
+        pairs.update();
+        alerts.evaluate();
+    }
+
+    /** Returns the view of this node alone. */
+    public MonitorReader client() {
         return client;
     }
 

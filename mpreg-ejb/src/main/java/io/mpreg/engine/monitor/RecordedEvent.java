@@ -5,7 +5,8 @@ package io.mpreg.engine.monitor;
  *
  * @param sequence its number; on one node, sequence order is causal order
  * @param millis the recording time
+ * @param stamp the hybrid time, which orders the events of different nodes
  * @param bytes the estimated size
  * @param event the event
  */
-record RecordedEvent(long sequence, long millis, int bytes, Event event) {}
+public record RecordedEvent(long sequence, long millis, long stamp, int bytes, Event event) {}

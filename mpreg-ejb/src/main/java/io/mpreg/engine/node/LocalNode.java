@@ -67,6 +67,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         this::sessionClient);
         SystemMetrics.register(systems, sessions);
         systems.cluster().ifPresent(sessions::join);
+        systems.queries().findRequestsIn(sessions::requests);
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
         systems.cluster()
                 .ifPresent(

@@ -122,8 +122,7 @@ final class NodeClient implements SessionClient {
 
     @Override
     public MonitorClient monitor() {
-        MonitorClient all = systems.monitor().client();
-        return permissions.isUnrestricted() ? all : new RestrictedMonitor(all, permissions);
+        return systems.queries().client(permissions);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.engine.node;
 
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.CacheEngine;
@@ -19,6 +20,7 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
+import io.mpreg.engine.query.MonitorQueries;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -50,6 +52,7 @@ final class Systems implements AutoCloseable {
     private final Gate gate;
     private final MemoryBudget memory;
     private final NodeMonitor monitor;
+    private final MonitorQueries queries;
     private final Metrics metrics;
     private final Optional<Cluster> cluster;
     private final UnifiedRouter router;
@@ -97,6 +100,10 @@ final class Systems implements AutoCloseable {
                                                     peers,
                                                     platform,
                                                     memory)));
+            queries =
+                    track(
+                            new MonitorQueries(
+                                    monitor, settings.monitor(), info, platform, gate, cluster));
             router = new UnifiedRouter(info, settings.router(), platform.clock());
             cluster.ifPresent(members -> router.expectCluster());
             policies = new PolicyBook(router, settings.router().policies());
@@ -193,6 +200,10 @@ final class Systems implements AutoCloseable {
             transactions.gauges(monitor::gauge);
             PubSubGauges.register(monitor, exchange);
             MemoryGauges.register(monitor, memory);
+            monitor.activities().add(MpregSystem.RPC, rpc::activities);
+            monitor.activities().add(MpregSystem.QUEUE, queues::activities);
+            monitor.activities().add(MpregSystem.CACHE, cache::activities);
+            track(new NodeAlerts(this, settings));
             gate.findRegionOwnersBy(cache::owner);
             DenialEvents.register(this);
             cluster.ifPresent(this::join);
@@ -254,6 +265,10 @@ final class Systems implements AutoCloseable {
 
     Metrics metrics() {
         return metrics;
+    }
+
+    MonitorQueries queries() {
+        return queries;
     }
 
     NodeMonitor monitor() {

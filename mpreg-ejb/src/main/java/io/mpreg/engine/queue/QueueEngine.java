@@ -15,6 +15,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
@@ -40,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -154,6 +156,12 @@ public final class QueueEngine implements AutoCloseable {
         Stream.concat(queues.values().stream(), replication.all().stream())
                 .forEach(queue -> all.put(queue.name(), queue.call(QueueState::gauges)));
         return all;
+    }
+
+    /** Reports the deliveries at work in the queues that this node serves. */
+    public void activities(Consumer<Activity> sink) {
+        ActiveDeliveries.report(queues.values(), sink);
+        ActiveDeliveries.report(replication.all(), sink);
     }
 
     /** Returns the sends that wait for a commit. */

@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
@@ -34,6 +35,7 @@ import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -232,5 +234,10 @@ public final class RpcEngine implements AutoCloseable {
         durable.close();
         requests.close();
         providers.close();
+    }
+
+    /** Reports the calls under way. */
+    public void activities(Consumer<Activity> sink) {
+        requests.activities(sink);
     }
 }

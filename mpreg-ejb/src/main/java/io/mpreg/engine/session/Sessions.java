@@ -3,8 +3,10 @@ package io.mpreg.engine.session;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
@@ -28,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -172,6 +175,17 @@ public final class Sessions implements AutoCloseable {
         out.value(Metric.CONNECTIONS, open.size(), "client");
         out.value(Metric.CONNECTION_BYTES, host.counts().bytesIn(), "client", "in");
         out.value(Metric.CONNECTION_BYTES, host.counts().bytesOut(), "client", "out");
+    }
+
+    /**
+     * Returns the last requests of a session; empty if it is unknown or the reader may not see it.
+     */
+    public Optional<List<RecentRequest>> requests(String id, Permissions reader) {
+        return open.stream()
+                .filter(session -> session.id().equals(id))
+                .filter(session -> reader.oversees() || reader.owns(session.caller().owner()))
+                .findFirst()
+                .map(session -> session.requests().recent());
     }
 
     /** Lets operators on other nodes list and end these sessions. */

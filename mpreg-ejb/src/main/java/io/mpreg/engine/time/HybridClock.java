@@ -29,4 +29,19 @@ public final class HybridClock {
     public void observe(long stamp) {
         last.accumulateAndGet(stamp, Math::max);
     }
+
+    /** Returns the greatest stamp issued or observed so far. */
+    public long latest() {
+        return last.get();
+    }
+
+    /**
+     * Returns the stamp of an event without advancing a clock. It is less than any stamp issued
+     * later.
+     *
+     * @param latest the value of {@link #latest} at the event
+     */
+    public static long stamp(long latest, long millis) {
+        return Math.max(latest, (millis << COUNTER_BITS) - 1);
+    }
 }

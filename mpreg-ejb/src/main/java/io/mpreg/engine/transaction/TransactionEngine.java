@@ -70,9 +70,7 @@ public final class TransactionEngine implements AutoCloseable {
     /** Passes each metric to a registry. */
     public void gauges(BiConsumer<String, Supplier<Long>> registry) {
         registry.accept("transactions.open", () -> table.all().count());
-        registry.accept(
-                "transactions.undecided",
-                () -> table.all().filter(one -> one.undecided().isPresent()).count());
+        registry.accept("transactions.undecided", this::undecided);
         registry.accept("transactions.delayed", table::delayed);
         registry.accept("transactions.committed", table.committed::sum);
         registry.accept("transactions.rolledBack", table.rolledBack::sum);
@@ -81,6 +79,11 @@ public final class TransactionEngine implements AutoCloseable {
         registry.accept("transactions.delivered", deliveries.delivered::sum);
         registry.accept("transactions.duplicates", deliveries.duplicates::sum);
         registry.accept("transactions.evictedIds", ids::evicted);
+    }
+
+    /** Returns the number of transactions that wait for an operator. */
+    public long undecided() {
+        return table.all().filter(one -> one.undecided().isPresent()).count();
     }
 
     /** Refuses further requests. Open transactions stay in the journal. */

@@ -38,4 +38,10 @@ public record BreakerSettings(
         return new BreakerSettings(
                 5, 0.5, 20, Duration.ofSeconds(10), Duration.ofSeconds(60), 3, 3);
     }
+
+    /** Returns thresholds that are never reached, so that only an operator opens the breaker. */
+    public BreakerSettings manual() {
+        return new BreakerSettings(
+                Integer.MAX_VALUE, ratio, Integer.MAX_VALUE, window, delay, probes, successes);
+    }
 }

@@ -10,9 +10,16 @@ import java.util.Objects;
  * @param remembered number of finished requests to peers that are kept
  * @param expiry time after which an unanswered request counts as failed
  * @param sweep interval between checks for expired requests
+ * @param history number of requests that each session keeps
+ * @param health whether outcomes count for the health score and the breaker
  */
 public record LinkSettings(
-        BreakerSettings breaker, int remembered, Duration expiry, Duration sweep) {
+        BreakerSettings breaker,
+        int remembered,
+        Duration expiry,
+        Duration sweep,
+        int history,
+        boolean health) {
 
     public LinkSettings {
         Objects.requireNonNull(breaker, "breaker");
@@ -25,6 +32,11 @@ public record LinkSettings(
 
     public static LinkSettings defaults() {
         return new LinkSettings(
-                BreakerSettings.defaults(), 10_000, Duration.ofSeconds(30), Duration.ofSeconds(60));
+                BreakerSettings.defaults(),
+                10_000,
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(60),
+                100,
+                true);
     }
 }

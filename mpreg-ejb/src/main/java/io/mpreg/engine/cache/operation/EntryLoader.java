@@ -13,6 +13,7 @@ import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.time.UlidSource;
 import java.time.Duration;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -324,5 +326,10 @@ public final class EntryLoader {
 
     private static Map<String, String> details(KeyRef id) {
         return Map.of("region", id.region(), "key", id.key());
+    }
+
+    /** Reports the loads under way. */
+    public void activities(Consumer<Activity> sink) {
+        shared.loads().activities(sink);
     }
 }

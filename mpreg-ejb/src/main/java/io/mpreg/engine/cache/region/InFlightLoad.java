@@ -1,9 +1,11 @@
 package io.mpreg.engine.cache.region;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.monitor.Activity;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ public final class InFlightLoad {
     private final CompletableFuture<Payload> result = new CompletableFuture<>();
     private String generation = "";
     private boolean stale;
+    private long startedMillis;
+    private @Nullable Object correlation;
 
     /**
      * Creates a load.
@@ -90,5 +94,16 @@ public final class InFlightLoad {
 
     void markStale() {
         stale = true;
+    }
+
+    /** Notes the start and the calling thread's correlation, before the load is registered. */
+    void begin(long millis) {
+        startedMillis = millis;
+        correlation = Correlation.capture();
+    }
+
+    Activity activity() {
+        return new Activity(
+                id, correlation == null ? id : correlation, "load", id.region(), startedMillis, "");
     }
 }

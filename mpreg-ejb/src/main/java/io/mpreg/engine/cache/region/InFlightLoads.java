@@ -1,10 +1,13 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.monitor.Activity;
+import io.mpreg.engine.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +23,20 @@ import org.jspecify.annotations.Nullable;
 public final class InFlightLoads {
 
     private final KeyLocks keyLocks;
+    private final Clock clock;
     private final ConcurrentHashMap<KeyRef, InFlightLoad> loads = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<KeyRef, List<InFlightLoad>> detached =
             new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Thread, InFlightLoad> waiting = new ConcurrentHashMap<>();
 
-    InFlightLoads(KeyLocks keyLocks) {
+    InFlightLoads(KeyLocks keyLocks, Clock clock) {
+        this.clock = clock;
         this.keyLocks = keyLocks;
     }
 
     /** Registers a load and returns null, or returns the existing load to join. */
     public @Nullable InFlightLoad register(InFlightLoad load) {
+        load.begin(clock.millis());
         return loads.putIfAbsent(load.id(), load);
     }
 
@@ -40,6 +46,7 @@ public final class InFlightLoads {
      * @param generation used unless the key has other detached loads, whose generation is shared
      */
     public void registerDetached(InFlightLoad load, String generation) {
+        load.begin(clock.millis());
         detached.compute(
                 load.id(),
                 (id, present) -> {
@@ -141,5 +148,12 @@ public final class InFlightLoads {
 
     public boolean anyInFlight() {
         return !loads.isEmpty() || !detached.isEmpty();
+    }
+
+    /** Reports the loads that are not stale. */
+    public void activities(Consumer<Activity> sink) {
+        Stream.concat(loads.values().stream(), detached.values().stream().flatMap(List::stream))
+                .map(InFlightLoad::activity)
+                .forEach(sink);
     }
 }

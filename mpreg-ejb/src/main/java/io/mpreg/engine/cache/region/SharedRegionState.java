@@ -33,7 +33,7 @@ public final class SharedRegionState {
     private final AtomicLong owed = new AtomicLong();
     private final ReadWriteLock cascadeLock = new ReentrantReadWriteLock();
     private final KeyLocks keyLocks = new KeyLocks();
-    private final InFlightLoads loads = new InFlightLoads(keyLocks);
+    private final InFlightLoads loads;
     private final EntryIndex<KeyRef> dependents = new EntryIndex<>();
     private final Queue<RegionEntry> orphaned = new ConcurrentLinkedQueue<>();
     private volatile boolean evictionsPending;
@@ -43,6 +43,7 @@ public final class SharedRegionState {
         this.budget = budget;
         this.memory = memory;
         this.clock = clock;
+        this.loads = new InFlightLoads(keyLocks, clock);
     }
 
     public Clock clock() {

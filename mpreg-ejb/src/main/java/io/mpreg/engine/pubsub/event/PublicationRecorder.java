@@ -25,6 +25,7 @@ public final class PublicationRecorder {
     private final Monitor monitor;
     private @Nullable EventRun run;
     private long end;
+    private long begunAt;
     private int length = 1;
 
     public PublicationRecorder(Monitor monitor) {
@@ -43,7 +44,7 @@ public final class PublicationRecorder {
         Object correlation = ExchangeEvents.correlation(message);
         boolean alone = fresh && correlation == message.id();
         EventRun to = run;
-        if (to == null || to.size() == to.capacity() || !fits(alone)) {
+        if (to == null || to.size() == to.capacity() || !fits(alone, now)) {
             to = next(now, alone);
         }
         if (to == null) {
@@ -58,7 +59,11 @@ public final class PublicationRecorder {
      * might precede its cause. A message with a new id and no correlation has no earlier events,
      * so any position will do.
      */
-    private boolean fits(boolean alone) {
+    private boolean fits(boolean alone, long now) {
+        // The events of a run share its reading of the hybrid clock.
+        if (now - begunAt > 1) {
+            return false;
+        }
         long since = monitor.since(end);
         return since == 0 || (alone && since < MAX_DISTANCE);
     }
@@ -67,7 +72,7 @@ public final class PublicationRecorder {
     private @Nullable EventRun next(long now, boolean alone) {
         EventRun last = run;
         if (last != null) {
-            boolean outgrown = last.size() == last.capacity() && fits(alone);
+            boolean outgrown = last.size() == last.capacity() && fits(alone, now);
             length = outgrown ? Math.min(MAX_RUN, 2 * length) : last.size();
         }
         run = null;
@@ -76,6 +81,7 @@ public final class PublicationRecorder {
             EventRun begun = new EventRun(TYPE, MpregSystem.PUBSUB, Map.of(), length);
             monitor.place(place, begun, now);
             run = begun;
+            begunAt = now;
             end = place + length;
         } else {
             length = 1;

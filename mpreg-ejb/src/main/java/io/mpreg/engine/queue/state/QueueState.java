@@ -664,4 +664,9 @@ public final class QueueState {
     public int unsettled() {
         return inFlight.size();
     }
+
+    /** Returns the unsettled deliveries that have reached their listeners. */
+    public List<DeliveryState> handedOver() {
+        return inFlight.select(delivery -> delivery.handedAt() >= 0);
+    }
 }

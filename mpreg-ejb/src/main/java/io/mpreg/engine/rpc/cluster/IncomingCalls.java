@@ -1,11 +1,13 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
@@ -102,6 +104,7 @@ final class IncomingCalls {
             return;
         }
         open.put(key, call);
+        record(frame.invocation());
         sweepLater();
         call.start();
     }
@@ -111,6 +114,25 @@ final class IncomingCalls {
         refused.increment();
         sender.trySend(
                 key.caller(), CallFrames.END, new CallFrames.End(key.number(), 0, end).write());
+    }
+
+    /* The caller's node records the rest of the call. */
+    private void record(Invocation invocation) {
+        if (host.monitor().watches(MpregSystem.RPC)) {
+            host.monitor()
+                    .remember(
+                            new Event(
+                                    invocation.requestId(),
+                                    invocation.correlationId(),
+                                    "rpc.function.started",
+                                    MpregSystem.RPC,
+                                    null,
+                                    null,
+                                    0,
+                                    true,
+                                    Map.of("function", invocation.function())),
+                            host.platform().clock().millis());
+        }
     }
 
     private String here() {

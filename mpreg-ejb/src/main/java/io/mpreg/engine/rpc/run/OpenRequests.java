@@ -15,6 +15,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -284,5 +287,26 @@ public final class OpenRequests {
     private static boolean sees(Permissions reader, OpenRequest request, CommandRun run) {
         return reader.seesCall(
                 request.caller.caller().owner(), run.plan().requirements().function());
+    }
+
+    /** Reports the commands that have not ended. */
+    public void activities(Consumer<Activity> sink) {
+        long millis = services.clock().millis();
+        long nanos = services.clock().nanos();
+        for (OpenRequest request : open.values()) {
+            for (CommandRun run : request.commands()) {
+                if (!run.isEnded()) {
+                    long start = run.isRunning() ? run.startedAt() : request.acceptedAt;
+                    sink.accept(
+                            new Activity(
+                                    request.identity.requestId(),
+                                    request.identity.correlationId(),
+                                    "call",
+                                    run.plan().requirements().function(),
+                                    millis - TimeUnit.NANOSECONDS.toMillis(nanos - start),
+                                    request.caller.caller().owner()));
+                }
+            }
+        }
     }
 }

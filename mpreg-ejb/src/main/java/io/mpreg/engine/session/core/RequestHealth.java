@@ -1,13 +1,15 @@
 package io.mpreg.engine.session.core;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.transport.LinkHealth;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records request outcomes in the health of both the session and the node. Start times are
- * nanoseconds of the monotonic clock.
+ * Records request outcomes in the session's history, and in the health of both the session and the
+ * node. Start times are nanoseconds of the monotonic clock.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -16,29 +18,34 @@ public final class RequestHealth {
     private final Clock clock;
     private final LinkHealth own;
     private final LinkHealth all;
+    private final RequestHistory history;
+    private final boolean judged;
 
     RequestHealth(SessionHost host) {
         this.clock = host.platform().clock();
         this.own = new LinkHealth(clock, host.settings().links().breaker());
         this.all = host.health();
+        this.history = new RequestHistory(host.settings().links().history());
+        this.judged = host.settings().links().health();
     }
 
     LinkHealth own() {
         return own;
     }
 
-    /** Records several successful requests with the same start time. */
-    public void completed(int count, long started) {
-        long now = clock.nanos();
-        own.completed(count, now - started, now);
-        all.completed(count, now - started, now);
+    /** Returns the last requests, newest first. */
+    public List<RecentRequest> recent() {
+        return history.read(clock);
     }
 
-    /** Records a request, also in the breaker. */
-    public void completed(boolean good, long started) {
+    /** Records successful requests with the same start time, also in the breaker. */
+    public void completed(String op, int count, long started) {
         long now = clock.nanos();
-        own.completed(good, now - started, now);
-        all.completed(good, now - started, now);
+        history.add(op, count, started, now, null);
+        if (judged) {
+            own.completed(count, now - started, now);
+            all.completed(count, now - started, now);
+        }
     }
 
     /**
@@ -47,22 +54,32 @@ public final class RequestHealth {
      * @param failure null on success
      * @param affectsBreaker whether the outcome may affect the breaker
      */
-    void ended(@Nullable ErrorCode failure, long started, boolean affectsBreaker) {
-        if (affectsBreaker && (failure == null || LinkHealth.isFailureOfNode(failure))) {
-            completed(failure == null, started);
+    void ended(String op, @Nullable ErrorCode failure, long started, boolean affectsBreaker) {
+        long now = clock.nanos();
+        history.add(op, 1, started, now, failure);
+        if (judged && affectsBreaker && (failure == null || LinkHealth.isFailureOfNode(failure))) {
+            own.completed(failure == null, now - started, now);
+            all.completed(failure == null, now - started, now);
             return;
         }
-        recordWithoutBreaker(
-                failure == null || !LinkHealth.isFault(failure), clock.nanos() - started);
+        recordWithoutBreaker(failure == null || !LinkHealth.isFault(failure), now - started);
         if (affectsBreaker) {
             own.breaker().ignored();
         }
     }
 
+    /** Records a request in the history only. The failure is null on success. */
+    public void note(String op, long nanos, @Nullable ErrorCode failure) {
+        long now = clock.nanos();
+        history.add(op, 1, now - nanos, now, failure);
+    }
+
     /** Records an outcome that says nothing about the node, such as an invocation at the client. */
     public void recordWithoutBreaker(boolean good, long nanos) {
-        long now = clock.nanos();
-        own.recordWithoutBreaker(good, nanos, now);
-        all.recordWithoutBreaker(good, nanos, now);
+        if (judged) {
+            long now = clock.nanos();
+            own.recordWithoutBreaker(good, nanos, now);
+            all.recordWithoutBreaker(good, nanos, now);
+        }
     }
 }

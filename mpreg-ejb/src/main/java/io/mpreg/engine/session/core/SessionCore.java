@@ -244,7 +244,7 @@ public final class SessionCore {
      */
     void answered(PendingReply answer, @Nullable ErrorCode failure, boolean affectsBreaker) {
         admission.ended(answer);
-        requests.ended(failure, answer.started(), affectsBreaker);
+        requests.ended(answer.op(), failure, answer.started(), affectsBreaker);
         replies.send(answer);
     }
 

@@ -157,7 +157,7 @@ public final class ConsumerOperations {
                     if (failure != null) {
                         session.refuse(number, "queue.ack", started, failure);
                     } else {
-                        session.requests().completed(true, started);
+                        session.requests().completed("queue.ack", 1, started);
                         session.send(new AckReply(number, acknowledged ? 1 : 0), true);
                     }
                 });
@@ -195,7 +195,7 @@ public final class ConsumerOperations {
                                 failed.set(places[i]);
                                 i = done.nextClearBit(i + 1);
                             }
-                            session.requests().completed(true, started);
+                            session.requests().completed("queue.ack", 1, started);
                             session.send(new BatchAckReply(number, places.length, failed), true);
                         });
     }

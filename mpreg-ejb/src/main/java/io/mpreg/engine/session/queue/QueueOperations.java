@@ -287,7 +287,8 @@ public final class QueueOperations {
                                                 session.refuse(
                                                         number, "queue.send", started, failure);
                                             } else {
-                                                session.requests().completed(true, started);
+                                                session.requests()
+                                                        .completed("queue.send", 1, started);
                                                 session.send(new SendReply(number, receipt), true);
                                             }
                                         }),

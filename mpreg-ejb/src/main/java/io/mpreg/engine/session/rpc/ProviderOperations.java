@@ -212,6 +212,17 @@ public final class ProviderOperations {
      * An unanswered invocation counts against the client's health; an error reply does not.
      */
     private void recordHealth(CorrelationTracker.Ended<Long> ended) {
+        session.requests()
+                .note(
+                        "rpc.invoke",
+                        ended.latencyNanos(),
+                        switch (ended.outcome()) {
+                            case ANSWERED -> null;
+                            case FAILED -> ErrorCode.EXECUTION_FAILED;
+                            case CANCELLED -> ErrorCode.CANCELLED;
+                            case LOST -> ErrorCode.PROVIDER_UNREACHABLE;
+                            case EXPIRED -> ErrorCode.CALL_TIMED_OUT;
+                        });
         boolean good = ended.outcome() == Outcome.ANSWERED || ended.outcome() == Outcome.FAILED;
         if (good || ended.outcome() == Outcome.EXPIRED) {
             session.requests().recordWithoutBreaker(good, ended.latencyNanos());

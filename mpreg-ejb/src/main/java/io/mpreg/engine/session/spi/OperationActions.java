@@ -40,6 +40,8 @@ public final class OperationActions {
         put(table, Action.CACHE_WRITE, "cache.put cache.remove cache.invalidate cache.atomic");
         put(table, Action.CACHE_WRITE, "cache.structure cache.release cache.clear cache.warm");
         put(table, Action.MONITOR, "monitor.health monitor.metrics monitor.timeline");
+        put(table, Action.MONITOR, "monitor.search monitor.pairs monitor.active");
+        put(table, Action.MONITOR, "monitor.alerts monitor.members transport.requests");
         put(table, Action.MONITOR, "queue.list rpc.list rpc.active rpc.analytics");
         put(table, Action.MONITOR, "route.explain route.stats route.policies");
         put(table, Action.MONITOR, "cluster.members cluster.catalog");

@@ -118,7 +118,7 @@ public final class PublishRun {
         begun = false;
         Optional<CompletableFuture<Void>> pause = burst.end();
         if (done > 0) {
-            session.requests().completed(done, started);
+            session.requests().completed("publish", done, started);
         }
         finishReply();
         if (pause.isPresent()) {

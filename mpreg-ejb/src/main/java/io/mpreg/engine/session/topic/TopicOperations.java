@@ -104,7 +104,7 @@ public final class TopicOperations {
                             if (failure != null) {
                                 session.refuse(number, "publish", started, failure);
                             } else {
-                                session.requests().completed(true, started);
+                                session.requests().completed("publish", 1, started);
                                 session.send(new PublishReply(number, receipt, 1), true);
                             }
                         });

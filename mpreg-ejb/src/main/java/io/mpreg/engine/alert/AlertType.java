@@ -1,0 +1,100 @@
+package io.mpreg.engine.alert;
+
+import java.util.Locale;
+
+/** The values that have thresholds, each with its defaults and its sentence. */
+public enum AlertType {
+    LATENCY(
+            "system",
+            Unit.SECONDS,
+            1,
+            5,
+            "The 95th percentile of the latency of {subject} is {value}"),
+    ERROR_RATE("system", Unit.SHARE, 0.05, 0.15, "{value} of the operations of {subject} fail"),
+    QUEUE_AGE(
+            "queue",
+            Unit.SECONDS,
+            300,
+            1800,
+            "The oldest ready message of queue '{subject}' has waited {value}"),
+    DEAD_LETTERS(
+            "queue",
+            Unit.COUNT,
+            1,
+            100,
+            "The dead letters of queue '{subject}' have grown by {value} in five minutes"),
+    LINK_DOWN(
+            "link",
+            Unit.SECONDS,
+            5,
+            60,
+            "The link to cluster '{subject}' has been down for {value}"),
+    MEMBER_MISSING("node", Unit.SECONDS, 5, 60, "Member '{subject}' has been missing for {value}"),
+    STORAGE(
+            "node",
+            Unit.SHARE,
+            0.9,
+            0.97,
+            "{value} of the storage of node '{subject}' is used or unusable"),
+    MEMORY("node", Unit.SHARE, 0.92, 0.98, "Node '{subject}' needs {value} of its memory budget"),
+    UNDECIDED_TRANSACTIONS(
+            "transactions",
+            Unit.COUNT,
+            1,
+            100,
+            "The number of undecided transactions on node '{subject}' is {value}");
+
+    /** The unit of a value and its thresholds. */
+    public enum Unit {
+        SECONDS,
+        SHARE,
+        COUNT
+    }
+
+    final String subjectKind;
+    final double warning;
+    final double critical;
+    private final Unit unit;
+    private final String sentence;
+
+    AlertType(String subjectKind, Unit unit, double warning, double critical, String sentence) {
+        this.subjectKind = subjectKind;
+        this.unit = unit;
+        this.warning = warning;
+        this.critical = critical;
+        this.sentence = sentence;
+    }
+
+    public Unit unit() {
+        return unit;
+    }
+
+    /** Returns the last segment of the topic. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns whether a value that has raised an alert means that a part of the service is gone.
+     */
+    boolean isOutage(double value) {
+        return this == LINK_DOWN || this == MEMBER_MISSING || (this == STORAGE && value >= 1);
+    }
+
+    String sentence(String subject, double value) {
+        String amount =
+                switch (unit) {
+                    case SECONDS -> duration(value);
+                    case SHARE -> Math.round(100 * value) + " %";
+                    case COUNT -> Long.toString(Math.round(value));
+                };
+        return sentence.replace("{value}", amount).replace("{subject}", subject);
+    }
+
+    private static String duration(double seconds) {
+        if (seconds < 5) {
+            return Math.round(seconds * 1000) + " ms";
+        }
+        return seconds < 120 ? Math.round(seconds) + " s" : Math.round(seconds / 60) + " min";
+    }
+}

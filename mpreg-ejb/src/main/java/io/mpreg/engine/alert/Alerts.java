@@ -1,0 +1,184 @@
+package io.mpreg.engine.alert;
+
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.UlidSource;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The alerts of one node: at most one for each type and subject.
+ *
+ * <pre>
+ * the value                                                 the alert
+ * reaches a higher threshold                                is raised to it at once
+ * is within the hysteresis below its threshold              stays
+ * is lower, or no longer reported, for less than clearAfter stays
+ * is lower for clearAfter                                   is lowered or resolved
+ * </pre>
+ *
+ * <p><b>Threads.</b> Thread-safe. Sources and the listener run on the evaluating thread.
+ */
+public final class Alerts {
+
+    /** The receiver of a source's current values. */
+    @FunctionalInterface
+    public interface Readings {
+        void add(AlertType type, String subject, double value);
+    }
+
+    /** The receiver of alerts that are raised, change their severity, or are resolved. */
+    @FunctionalInterface
+    public interface Listener {
+        void changed(Alert alert, boolean resolved);
+    }
+
+    private record Key(AlertType type, String subject) {}
+
+    private final AlertSettings settings;
+    private final String node;
+    private final Clock clock;
+    private final UlidSource ulids;
+    private final List<Consumer<Readings>> sources = new CopyOnWriteArrayList<>();
+    private final Map<Key, Alert> active = new ConcurrentHashMap<>();
+
+    /** The monotonic time since which an active alert's value has been low; guarded by this. */
+    private final Map<Key, Long> lowSince = new HashMap<>();
+
+    private volatile Listener listener = (alert, resolved) -> {};
+
+    public Alerts(AlertSettings settings, String node, Clock clock, UlidSource ulids) {
+        this.settings = settings;
+        this.node = node;
+        this.clock = clock;
+        this.ulids = ulids;
+    }
+
+    /** Adds a source of values. */
+    public void watch(Consumer<Readings> source) {
+        sources.add(source);
+    }
+
+    /** Adds a source that says for each other cluster whether its link is up. */
+    public void watchLinks(Supplier<Map<String, Boolean>> links) {
+        Map<String, Long> downSince = new HashMap<>();
+        watch(
+                readings -> {
+                    long now = clock.nanos();
+                    Map<String, Boolean> states = links.get();
+                    states.keySet().forEach(cluster -> downSince.putIfAbsent(cluster, now));
+                    downSince.keySet().removeIf(cluster -> states.getOrDefault(cluster, true));
+                    downSince.forEach(
+                            (cluster, since) ->
+                                    readings.add(
+                                            AlertType.LINK_DOWN, cluster, (now - since) / 1e9));
+                });
+    }
+
+    public void reportTo(Listener changes) {
+        listener = changes;
+    }
+
+    public List<Alert> active() {
+        return List.copyOf(active.values());
+    }
+
+    /** Returns the sentences of the alerts that degrade the node's health. */
+    public List<String> outages() {
+        return active.entrySet().stream()
+                .filter(alert -> alert.getKey().type().isOutage(alert.getValue().value()))
+                .map(alert -> alert.getValue().message())
+                .sorted()
+                .toList();
+    }
+
+    /** Reads all sources, and reports the changes. */
+    public synchronized void evaluate() {
+        Map<Key, Double> values = new LinkedHashMap<>();
+        sources.forEach(
+                source ->
+                        source.accept(
+                                (type, subject, value) ->
+                                        values.put(new Key(type, subject), value)));
+        active.keySet().forEach(key -> values.putIfAbsent(key, 0.0));
+        values.forEach(this::evaluate);
+    }
+
+    private void evaluate(Key key, double value) {
+        Alert before = active.get(key);
+        Alert.Severity reached = severity(key, value, 1);
+        if (before == null) {
+            if (reached != null) {
+                raise(
+                        key,
+                        reached,
+                        value,
+                        "mon-" + ulids.next(),
+                        Instant.ofEpochMilli(clock.millis()));
+            }
+            return;
+        }
+        Alert.Severity held = severity(key, value, 1 - settings.hysteresis());
+        if (held != null && held.compareTo(before.severity()) >= 0) {
+            lowSince.remove(key);
+            raise(
+                    key,
+                    reached == Alert.Severity.CRITICAL ? reached : before.severity(),
+                    value,
+                    before.id(),
+                    before.since());
+            return;
+        }
+        long now = clock.nanos();
+        if (now - lowSince.computeIfAbsent(key, first -> now) >= settings.clearAfter().toNanos()) {
+            lowSince.remove(key);
+            if (held == null) {
+                active.remove(key);
+                listener.changed(before, true);
+            } else {
+                raise(key, held, value, before.id(), before.since());
+            }
+        }
+    }
+
+    private Alert.@Nullable Severity severity(Key key, double value, double factor) {
+        AlertSettings.Thresholds limits = settings.of(key.type());
+        if (value >= limits.critical() * factor) {
+            return Alert.Severity.CRITICAL;
+        }
+        return value >= limits.warning() * factor ? Alert.Severity.WARNING : null;
+    }
+
+    private void raise(Key key, Alert.Severity severity, double value, String id, Instant since) {
+        AlertType type = key.type();
+        AlertSettings.Thresholds limits = settings.of(type);
+        Alert alert =
+                new Alert(
+                        id,
+                        type.label(),
+                        severity,
+                        type.subjectKind,
+                        key.subject(),
+                        type.sentence(key.subject(), value)
+                                + " (since "
+                                + since.truncatedTo(ChronoUnit.SECONDS)
+                                + ")",
+                        value,
+                        severity == Alert.Severity.CRITICAL ? limits.critical() : limits.warning(),
+                        since,
+                        node);
+        Alert before = active.put(key, alert);
+        if (before == null || before.severity() != severity) {
+            listener.changed(alert, false);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.mpreg.engine.monitor;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.monitor.TraceContext;
+import java.util.Optional;
+
+/**
+ * The port to a tracer. Only operations that carry a trace context get a span.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+@FunctionalInterface
+public interface Spans {
+
+    /** The operations that have spans. */
+    enum Step {
+        PUBLISH,
+        DELIVER,
+        SEND,
+        PROCESS,
+        CALL,
+        EXECUTE,
+        CACHE
+    }
+
+    /** A span that has begun. */
+    interface OpenSpan {
+
+        /** Returns the context for the span's children. */
+        TraceContext context();
+
+        void end(boolean success);
+    }
+
+    /**
+     * Begins a span.
+     *
+     * @param name the topic, queue, function or cache event
+     * @param correlationId the operation's correlation id; empty if it has none yet
+     * @param elapsedNanos the time since the operation began
+     */
+    OpenSpan start(
+            Step step, String name, TraceContext parent, String correlationId, long elapsedNanos);
+
+    /** Records a finished step of a message, if the message carries a context. */
+    default void record(
+            Step step, String name, Headers headers, long elapsedNanos, boolean success) {
+        TraceContext.in(headers.values())
+                .ifPresent(
+                        parent ->
+                                start(
+                                                step,
+                                                name,
+                                                parent,
+                                                headers.correlationId().orElse(""),
+                                                elapsedNanos)
+                                        .end(success));
+    }
+
+    /**
+     * Records the creation of a message, and returns its headers with that span as their context.
+     */
+    default Headers created(Step step, String name, Headers headers) {
+        Optional<TraceContext> parent = TraceContext.in(headers.values());
+        if (parent.isEmpty()) {
+            return headers;
+        }
+        OpenSpan span = start(step, name, parent.get(), headers.correlationId().orElse(""), 0);
+        span.end(true);
+        return span.context().onto(headers);
+    }
+}

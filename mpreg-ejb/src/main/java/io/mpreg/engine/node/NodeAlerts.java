@@ -1,0 +1,179 @@
+package io.mpreg.engine.node;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.engine.alert.AlertType;
+import io.mpreg.engine.alert.Alerts;
+import io.mpreg.engine.alert.CounterGrowth;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.topic.Taxonomy;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.monitor.MonitorForms;
+import java.io.File;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Feeds the alerts with the state of the systems in each interval of the monitor, and reports their
+ * changes in the log and on {@code mpreg.monitoring.alert.{severity}.{type}}.
+ */
+final class NodeAlerts implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(NodeAlerts.class.getName());
+
+    private final Systems systems;
+    private final Duration interval;
+    private final File data;
+    private final CounterGrowth deadLetters = new CounterGrowth();
+    private long refusals;
+    private volatile Timers.@Nullable Timer timer;
+    private volatile boolean closed;
+
+    NodeAlerts(Systems systems, NodeSettings settings) {
+        this.systems = systems;
+        this.interval = settings.monitor().interval();
+        this.data = new File(settings.data().toString());
+        Alerts alerts = systems.monitor().alerts();
+        alerts.watch(this::measureQueues);
+        alerts.watch(this::measureNode);
+        alerts.reportTo(this::report);
+        for (Alert.Severity severity : Alert.Severity.values()) {
+            systems.metrics()
+                    .add(
+                            out ->
+                                    out.value(
+                                            Metric.ALERTS,
+                                            alerts.active().stream()
+                                                    .filter(alert -> alert.severity() == severity)
+                                                    .count(),
+                                            severity.label()));
+        }
+        reviewLater();
+    }
+
+    private void reviewLater() {
+        if (!closed) {
+            timer = systems.platform().timers().schedule(interval, this::reviewOnWorker);
+        }
+    }
+
+    private void reviewOnWorker() {
+        try {
+            systems.platform().workers().execute(this::review);
+        } catch (RejectedExecutionException busy) {
+            reviewLater();
+        }
+    }
+
+    private void review() {
+        try {
+            if (!closed) {
+                systems.monitor().review();
+            }
+        } finally {
+            reviewLater();
+        }
+    }
+
+    private void measureQueues(Alerts.Readings readings) {
+        Map<String, Long> totals = new HashMap<>();
+        Map<String, Long> present = new HashMap<>();
+        systems.queues()
+                .gauges()
+                .forEach(
+                        (name, queue) -> {
+                            // The node's own queues hold results and messages for absent peers on
+                            // purpose.
+                            if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
+                                readings.add(AlertType.QUEUE_AGE, name, queue.oldestMs() / 1e3);
+                            }
+                            totals.put(name, queue.counts().dead());
+                            present.put(name, (long) queue.dead());
+                        });
+        // A redrive or a purge ends the alert.
+        deadLetters
+                .update(totals, systems.platform().clock().nanos())
+                .forEach(
+                        (queue, growth) ->
+                                readings.add(
+                                        AlertType.DEAD_LETTERS,
+                                        queue,
+                                        (double)
+                                                Math.min(growth, present.getOrDefault(queue, 0L))));
+    }
+
+    private void measureNode(Alerts.Readings readings) {
+        String node = systems.info().node();
+        MemoryBudget memory = systems.memory();
+        long before = refusals;
+        refusals = memory.refused();
+        readings.add(
+                AlertType.MEMORY,
+                node,
+                refusals > before ? 1 : memory.used() / (double) memory.limit());
+        readings.add(
+                AlertType.UNDECIDED_TRANSACTIONS,
+                node,
+                (double) systems.transactions().undecided());
+        systems.storage()
+                .ifPresent(
+                        journal ->
+                                readings.add(
+                                        AlertType.STORAGE,
+                                        node,
+                                        journal.state() == JournalState.OK ? diskUsage() : 1));
+    }
+
+    private double diskUsage() {
+        long used = data.getTotalSpace() - data.getFreeSpace();
+        return used <= 0 ? 0 : used / ((double) used + data.getUsableSpace());
+    }
+
+    private void report(Alert alert, boolean resolved) {
+        String state = resolved ? "resolved" : alert.severity().label();
+        LOG.log(
+                resolved ? Level.INFO : Level.WARNING,
+                "MPREG alert, {0}: {1}",
+                state,
+                LogText.of(alert.message()));
+        systems.router()
+                .dispatch(
+                        new UnifiedMessage(
+                                systems.ulids().next(),
+                                Taxonomy.MONITORING_ALERT.topic(state, alert.type()),
+                                MessageKind.CONTROL,
+                                Guarantee.FIRE_AND_FORGET,
+                                Priority.HIGH,
+                                Payload.json(Json.write(MonitorForms.of(alert))),
+                                Headers.of(Headers.CORRELATION_ID, alert.id()),
+                                Provenance.local(MpregSystem.TRANSPORT, systems.info().cluster()),
+                                systems.platform().clock().millis(),
+                                UnifiedMessage.NO_DEADLINE));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        Timers.Timer next = timer;
+        if (next != null) {
+            next.cancel();
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.mpreg.engine.query;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.monitor.ActiveOperation;
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.monitor.ClusterAnswer;
+import io.mpreg.api.monitor.EventPage;
+import io.mpreg.api.monitor.EventQuery;
+import io.mpreg.api.monitor.HealthReport;
+import io.mpreg.api.monitor.MemberFigures;
+import io.mpreg.api.monitor.MonitorClient;
+import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.monitor.RecentRequest;
+import io.mpreg.api.monitor.SystemPair;
+import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.DataSources;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.monitor.PairReading;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.monitor.MonitorForms;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The monitor API of one caller: it authorizes a question, asks the members and merges their
+ * answers.
+ */
+final class ClusterMonitor implements MonitorClient {
+
+    private final MonitorClient local;
+    private final MemberPoll poll;
+    private final Timelines timelines;
+    private final Permissions permissions;
+
+    ClusterMonitor(
+            MonitorClient local, MemberPoll poll, Timelines timelines, Permissions permissions) {
+        this.local = local;
+        this.poll = poll;
+        this.timelines = timelines;
+        this.permissions = permissions;
+    }
+
+    @Override
+    public List<MonitorEvent> timelineOfCorrelation(String correlationId) {
+        return timeline(TimelineKey.CORRELATION, correlationId).items();
+    }
+
+    @Override
+    public List<MonitorEvent> timelineOf(String trackingId) {
+        return timeline(TimelineKey.TRACKING, trackingId).items();
+    }
+
+    @Override
+    public List<MonitorEvent> timelineOfMessage(Ulid messageId) {
+        return timeline(TimelineKey.MESSAGE, messageId.toString()).items();
+    }
+
+    @Override
+    public ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {
+        authorize("monitor.timeline");
+        return timelines.read(
+                key,
+                id,
+                event ->
+                        permissions.isUnrestricted() || DataSources.readsEvent(permissions, event));
+    }
+
+    @Override
+    public HealthReport health() {
+        authorize("monitor.health");
+        return local.health();
+    }
+
+    @Override
+    public Map<String, Object> metrics() {
+        authorize("monitor.metrics");
+        return local.metrics();
+    }
+
+    @Override
+    public EventPage search(EventQuery query) {
+        authorize("monitor.search");
+        EventQuery bounded = query.limit(bounded(query.limit()));
+        EventSearch search = new EventSearch(bounded);
+        return search.page(
+                poll.ask("search", Map.of("caller", caller(), "query", MonitorForms.of(bounded))));
+    }
+
+    @Override
+    public ClusterAnswer<SystemPair> pairs() {
+        authorize("monitor.pairs");
+        MemberPoll.Answers answers = poll.ask("pairs", Map.of());
+        Map<PairReading, PairReading> sums =
+                new TreeMap<>(
+                        Comparator.comparing(PairReading::from).thenComparing(PairReading::to));
+        answers.items(QueryForms::pair).forEach(pair -> sums.merge(pair, pair, PairReading::plus));
+        return merged(answers, sums.values().stream().map(PairReading::summary));
+    }
+
+    @Override
+    public ClusterAnswer<ActiveOperation> active(Optional<MpregSystem> system, int limit) {
+        authorize("monitor.active");
+        List<String> systems =
+                Stream.of(MpregSystem.values())
+                        .filter(one -> system.orElse(one) == one)
+                        .map(MpregSystem::name)
+                        .toList();
+        MemberPoll.Answers answers =
+                poll.ask(
+                        "active",
+                        Map.of("caller", caller(), "systems", systems, "limit", bounded(limit)));
+        return merged(
+                answers,
+                answers.items(MonitorForms::operation)
+                        .sorted(Comparator.comparing(ActiveOperation::startedAt))
+                        .limit(bounded(limit)));
+    }
+
+    @Override
+    public ClusterAnswer<Alert> alerts() {
+        authorize("monitor.alerts");
+        MemberPoll.Answers answers = poll.ask("alerts", Map.of());
+        // Several members report the same missing member or link; each has its own systems.
+        Map<List<String>, Alert> distinct = new LinkedHashMap<>();
+        answers.items(MonitorForms::alert)
+                .filter(alert -> Visibility.of(permissions, alert))
+                .sorted(
+                        Comparator.comparing(Alert::severity)
+                                .reversed()
+                                .thenComparing(Alert::since)
+                                .thenComparing(Alert::id))
+                .forEachOrdered(
+                        alert ->
+                                distinct.putIfAbsent(
+                                        List.of(
+                                                alert.type(),
+                                                alert.subject(),
+                                                alert.subjectKind().equals("system")
+                                                        ? alert.node()
+                                                        : ""),
+                                        alert));
+        return merged(answers, distinct.values().stream());
+    }
+
+    @Override
+    public ClusterAnswer<MemberFigures> members() {
+        authorize("monitor.members");
+        MemberPoll.Answers answers = poll.ask("members", Map.of());
+        return merged(
+                answers,
+                answers.items(MonitorForms::member)
+                        .sorted(Comparator.comparing(MemberFigures::node)));
+    }
+
+    @Override
+    public List<RecentRequest> requests(Optional<String> session, int limit) {
+        authorize("transport.requests");
+        int most = bounded(limit);
+        if (session.isEmpty()) {
+            return List.of();
+        }
+        MemberPoll.Answers answers =
+                poll.ask(
+                        "requests",
+                        Map.of("caller", caller(), "session", session.get(), "limit", most));
+        Optional<List<Fields>> found = answers.items(item -> item.objects("requests")).findFirst();
+        if (found.isPresent()) {
+            return found.get().stream().map(MonitorForms::request).toList();
+        }
+        // The answer must not tell whether another user's session exists.
+        authorize(Permissions.OTHERS);
+        throw answers.unanswered().isEmpty()
+                ? MpregRequestException.notFound("session", session.get())
+                : MpregException.of(
+                        ErrorCode.UNAVAILABLE,
+                        "the session may be on one of the nodes "
+                                + answers.unanswered()
+                                + ", which did not answer");
+    }
+
+    private void authorize(String operation) {
+        permissions.authorize(Action.MONITOR, operation);
+    }
+
+    private Map<String, Object> caller() {
+        return QueryForms.of(permissions.caller());
+    }
+
+    private static <T> ClusterAnswer<T> merged(MemberPoll.Answers answers, Stream<T> items) {
+        return new ClusterAnswer<>(items.toList(), answers.unanswered());
+    }
+
+    private static int bounded(int limit) {
+        if (limit < 1) {
+            throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
+        }
+        return Math.min(limit, EventQuery.MAX_LIMIT);
+    }
+}
