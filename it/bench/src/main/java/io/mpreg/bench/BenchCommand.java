@@ -2,6 +2,8 @@ package io.mpreg.bench;
 
 import io.mpreg.bench.cache.CacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
+import io.mpreg.bench.federation.CutsWorkload;
+import io.mpreg.bench.federation.FederationWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.gate.GateWorkload;
@@ -38,8 +40,6 @@ import java.util.Set;
 /** {@code it/bench/bench <workload> [--peers ...] [--quick] [--set key=value ...]}. */
 public final class BenchCommand {
 
-    private static final Set<String> PLANNED = Set.of("federation");
-
     private BenchCommand() {}
 
     public static void main(String[] args) throws Exception {
@@ -55,10 +55,7 @@ public final class BenchCommand {
             String name = options.words().get(0);
             Workload workload = workloads(root).get(name);
             if (workload == null) {
-                throw new UsageException(
-                        PLANNED.contains(name)
-                                ? "workload '" + name + "' is not there yet"
-                                : "unknown workload '" + name + "'");
+                throw new UsageException("unknown workload '" + name + "'");
             }
             workload.measure(options, new Lines(System.out, System.err, name));
             return 0;
@@ -98,6 +95,8 @@ public final class BenchCommand {
         workloads.put("transaction-cost", new CostWorkload(root));
         workloads.put("restart", new RestartWorkload(root));
         workloads.put("cluster-faults", new ClusterFaultsWorkload(root));
+        workloads.put("federation", new FederationWorkload(root));
+        workloads.put("federation-cuts", new CutsWorkload(root));
         workloads.put("router", new RouterWorkload());
         workloads.put("gate", new GateWorkload(root));
         workloads.put("monitor-cost", new MonitorCostWorkload(root));

@@ -19,19 +19,19 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
-/**
- * A minimal WebSocket server in the place of the container. It reads only the handshake, like the
- * fabric.
- */
-final class LoopbackEndpoint implements AutoCloseable {
+/** A minimal WebSocket server in the place of the container. */
+public final class LoopbackEndpoint implements AutoCloseable {
     private final ServerSocket server;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile CompletableFuture<Void> open = CompletableFuture.completedFuture(null);
-    private volatile Fabric fabric;
+    private volatile Function<Channel, FrameReceiver> acceptor;
+    private volatile int frames;
+    private volatile String lastRequest = "";
     final AtomicInteger calls = new AtomicInteger();
 
-    LoopbackEndpoint(javax.net.ServerSocketFactory factory) throws IOException {
+    public LoopbackEndpoint(javax.net.ServerSocketFactory factory) throws IOException {
         server = factory.createServerSocket(0, 200, InetAddress.getLoopbackAddress());
         daemon(
                 () -> {
@@ -58,7 +58,7 @@ final class LoopbackEndpoint implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    String url() {
+    public String url() {
         return (server instanceof javax.net.ssl.SSLServerSocket ? "wss" : "ws")
                 + "://127.0.0.1:"
                 + port()
@@ -66,7 +66,18 @@ final class LoopbackEndpoint implements AutoCloseable {
     }
 
     void serve(Fabric to) {
-        fabric = to;
+        // The fabric reads only the handshake.
+        serve(to == null ? null : channel -> to.accept("127.0.0.1", channel), 2);
+    }
+
+    /** Accepts connections, and reads so many frames of each. */
+    public void serve(Function<Channel, FrameReceiver> to, int framesToRead) {
+        frames = framesToRead;
+        acceptor = to;
+    }
+
+    public String lastRequest() {
+        return lastRequest;
     }
 
     /** Holds back everything that the node sends, as a cut in one direction does. */
@@ -100,7 +111,8 @@ final class LoopbackEndpoint implements AutoCloseable {
             while (head.indexOf("\r\n\r\n") < 0) {
                 head.append((char) in.readByte());
             }
-            Fabric to = fabric;
+            lastRequest = head.toString();
+            Function<Channel, FrameReceiver> to = acceptor;
             String key = head.toString().replaceFirst("(?s).*Key: (\\S+).*", "$1");
             String response =
                     to == null
@@ -115,9 +127,10 @@ final class LoopbackEndpoint implements AutoCloseable {
                 drop(socket);
                 return;
             }
-            FrameReceiver receiver = to.accept("127.0.0.1", new Output(socket));
-            receiver.frame(read(in));
-            receiver.frame(read(in));
+            FrameReceiver receiver = to.apply(new Output(socket));
+            for (int i = 0; i < frames; i++) {
+                receiver.frame(read(in));
+            }
         } catch (IOException | MpregException e) {
             drop(socket);
         }

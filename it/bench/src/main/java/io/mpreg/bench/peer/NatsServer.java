@@ -36,6 +36,12 @@ public final class NatsServer implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Starts one with a configuration file. */
+    public static NatsServer configured(Path binary, Path file)
+            throws IOException, InterruptedException {
+        return start(binary, List.of("-c", file.toString()));
+    }
+
     /** Starts one and waits until it takes connections. */
     public static NatsServer start(Path binary) throws IOException, InterruptedException {
         return start(binary, List.of());

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A {@code rabbitmq-server} from the PATH, with its defaults and no plugins, on loopback ports and
- * over a folder of its own.
+ * A {@code rabbitmq-server} from the PATH, with its defaults, on loopback ports and over a folder
+ * of its own.
  */
 public final class RabbitServer implements AutoCloseable {
 
@@ -32,6 +32,20 @@ public final class RabbitServer implements AutoCloseable {
     private static final int NAMES_PORT = 14_369;
     private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(90);
     private static final long STOP_S = 20;
+
+    private static final String SHOVEL_FILE = "advanced.config";
+    private static final String SHOVEL =
+            """
+            [{rabbitmq_shovel, [{shovels, [{far, [
+              {source, [{protocol, amqp091}, {uris, ["amqp://"]}, {queue, <<"far">>},
+                {declarations, [
+                  {'exchange.declare', [{exchange, <<"bench">>}, {type, <<"topic">>}, auto_delete]},
+                  {'queue.declare', [{queue, <<"far">>}]},
+                  {'queue.bind', [{exchange, <<"bench">>}, {queue, <<"far">>},
+                    {routing_key, <<"far.#">>}]}]}]},
+              {destination, [{protocol, amqp091}, {uris, ["amqp://127.0.0.1:%d"]}]},
+              {ack_mode, no_ack}, {reconnect_delay, 1}]}]}]}].
+            """;
 
     private final Process process;
     private final Map<String, String> environment;
@@ -101,7 +115,11 @@ public final class RabbitServer implements AutoCloseable {
                     "cluster_formation.classic_config.nodes." + settings.size() + " = " + node);
         }
         Path configuration = Files.write(folder.resolve("rabbitmq.conf"), settings);
-        Path plugins = Files.writeString(folder.resolve("enabled_plugins"), "[].\n");
+        Path shovel = folder.resolve(SHOVEL_FILE);
+        Path plugins =
+                Files.writeString(
+                        folder.resolve("enabled_plugins"),
+                        Files.exists(shovel) ? "[rabbitmq_shovel].\n" : "[].\n");
         Map<String, String> environment =
                 Map.ofEntries(
                         Map.entry("HOME", home),
@@ -114,6 +132,7 @@ public final class RabbitServer implements AutoCloseable {
                         Map.entry("RABBITMQ_LOG_BASE", folder.resolve("log").toString()),
                         Map.entry("RABBITMQ_PID_FILE", folder.resolve("pid").toString()),
                         Map.entry("RABBITMQ_ENABLED_PLUGINS_FILE", plugins.toString()),
+                        Map.entry("RABBITMQ_ADVANCED_CONFIG_FILE", shovel.toString()),
                         Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
                         Map.entry("ERL_EPMD_PORT", namesPort));
         ProcessBuilder builder =
@@ -131,6 +150,15 @@ public final class RabbitServer implements AutoCloseable {
             TimeUnit.MILLISECONDS.sleep(100);
         }
         return server;
+    }
+
+    /**
+     * Starts one that shovels the topics {@code far.#} of the exchange {@code bench} to another.
+     */
+    public static RabbitServer withShovel(Path binary, Path folder, RabbitServer to)
+            throws IOException, InterruptedException {
+        Files.writeString(folder.resolve(SHOVEL_FILE), SHOVEL.formatted(to.port));
+        return start(binary, folder);
     }
 
     private static boolean answers(int port) {

@@ -1,6 +1,8 @@
 package io.mpreg.bench.pubsub;
 
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Counts of several receivers, each of which counts on one thread at a time. */
 final class DeliveryCounts {
@@ -10,6 +12,7 @@ final class DeliveryCounts {
 
     private final AtomicLongArray counts;
     private final int receivers;
+    private volatile @Nullable Thread waiter;
 
     DeliveryCounts(int receivers) {
         this.receivers = receivers;
@@ -19,6 +22,12 @@ final class DeliveryCounts {
     void received(int receiver) {
         int at = receiver * APART;
         counts.lazySet(at, counts.getPlain(at) + 1);
+        LockSupport.unpark(waiter);
+    }
+
+    /** Sets the thread to wake at each delivery. */
+    void wake(@Nullable Thread thread) {
+        waiter = thread;
     }
 
     /** Returns the total of all receivers. */

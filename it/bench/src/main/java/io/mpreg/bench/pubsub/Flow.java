@@ -1,5 +1,6 @@
 package io.mpreg.bench.pubsub;
 
+import io.mpreg.bench.report.Series;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,6 +25,34 @@ final class Flow {
         this.window = window;
     }
 
+    /** Publishes until a message arrives, because a subscription takes a while to cross a link. */
+    void awaitRoute() throws Exception {
+        long end = System.nanoTime() + STALL_NS;
+        while (tally.fewest() == 0 && System.nanoTime() < end) {
+            carrier.publish();
+            carrier.flush();
+            TimeUnit.MILLISECONDS.sleep(200);
+        }
+        await(1, PAUSE_NS);
+        TimeUnit.SECONDS.sleep(1);
+        published = tally.fewest();
+    }
+
+    /** Publishes one message at a time, and returns the median milliseconds until its delivery. */
+    double medianLatency(int samples) throws Exception {
+        Series times = new Series();
+        tally.wake(Thread.currentThread());
+        for (int i = 0; i < samples; i++) {
+            long begun = System.nanoTime();
+            carrier.publish();
+            carrier.flush();
+            await(++published, TimeUnit.MILLISECONDS.toNanos(100));
+            times.add((System.nanoTime() - begun) / 1e6);
+        }
+        tally.wake(null);
+        return times.median();
+    }
+
     /** Publishes for a time; returns deliveries a second, the last of them included. */
     double run(double seconds) throws Exception {
         long begun = System.nanoTime();
@@ -35,16 +64,16 @@ final class Flow {
             }
             published += FLUSH_EVERY;
             carrier.flush();
-            await(published - window);
+            await(published - window, PAUSE_NS);
         }
-        await(published);
+        await(published, PAUSE_NS);
         return (tally.sum() - before) / ((System.nanoTime() - begun) / 1e9);
     }
 
     /*
      * Waits until every subscriber has received this number of messages.
      */
-    private void await(long messages) {
+    private void await(long messages, long pause) {
         long last = -1;
         long stalled = 0;
         for (long least = tally.fewest(); least < messages; least = tally.fewest()) {
@@ -60,7 +89,7 @@ final class Flow {
                                 + messages
                                 + " were due");
             }
-            LockSupport.parkNanos(PAUSE_NS);
+            LockSupport.parkNanos(pause);
         }
     }
 }

@@ -12,26 +12,32 @@ import java.util.List;
 /** A carrier through NATS with its official Java client. */
 final class NatsClientCarrier implements Carrier {
 
-    // The server is shared with the bare client.
-    private static final String TOPIC = "bench.orders.updated";
-    private static final String PATTERN = "bench.*.updated";
-
     private final List<Connection> connections = new ArrayList<>();
     private final Connection publisher;
     private final byte[] payload;
+    private final String topic;
 
-    NatsClientCarrier(String url, int bytes, int subscribing, int each, DeliveryCounts tally)
+    NatsClientCarrier(
+            String from,
+            String to,
+            String root,
+            int bytes,
+            int subscribing,
+            int each,
+            DeliveryCounts tally)
             throws Exception {
         for (int c = 0; c < subscribing; c++) {
-            Connection connection = connect(url);
+            Connection connection = connect(to);
             Dispatcher dispatcher = connection.createDispatcher();
             for (int s = 0; s < each; s++) {
                 int receiver = c * each + s;
-                dispatcher.subscribe(PATTERN, message -> tally.received(receiver));
+                dispatcher.subscribe(root + ".*.updated", message -> tally.received(receiver));
             }
             connection.flush(null);
         }
-        publisher = connect(url);
+        publisher = connect(from);
+        // The server may be shared with the bare client, whose topic differs.
+        topic = root + ".orders.updated";
         payload = new byte[bytes];
         Arrays.fill(payload, (byte) 'x');
     }
@@ -44,7 +50,7 @@ final class NatsClientCarrier implements Carrier {
 
     @Override
     public void publish() {
-        publisher.publish(TOPIC, payload);
+        publisher.publish(topic, payload);
     }
 
     @Override

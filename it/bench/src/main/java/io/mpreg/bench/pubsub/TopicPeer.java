@@ -55,6 +55,11 @@ public interface TopicPeer extends AutoCloseable {
      */
     Carrier carrier(int bytes, int connections, int each, IntConsumer received) throws Exception;
 
+    /** Publishes below {@code far} to one subscriber on the linked server at another port. */
+    default Carrier carrierTo(int other, int bytes, IntConsumer received) throws Exception {
+        throw new UnsupportedOperationException("this peer has no links");
+    }
+
     /** Returns the settings to print with the results. */
     Map<String, Object> settings();
 

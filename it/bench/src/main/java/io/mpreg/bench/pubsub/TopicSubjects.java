@@ -8,6 +8,7 @@ import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Servers;
 import io.nats.client.Nats;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /** The brokers of one measurement, each with a publisher and subscribers. */
@@ -78,7 +80,15 @@ final class TopicSubjects implements AutoCloseable {
             add(
                     "jnats",
                     Map.of("client", "jnats " + Nats.CLIENT_VERSION),
-                    tally -> new NatsClientCarrier(server.url(), bytes, connections, each, tally));
+                    tally ->
+                            new NatsClientCarrier(
+                                    server.url(),
+                                    server.url(),
+                                    "bench",
+                                    bytes,
+                                    connections,
+                                    each,
+                                    tally));
         }
     }
 
@@ -127,6 +137,69 @@ final class TopicSubjects implements AutoCloseable {
                     "rabbitmq",
                     rabbit.settings(),
                     tally -> rabbit.carrier(bytes, connections, each, tally::received));
+        }
+    }
+
+    /** Adds NATS with its subscriber on a leaf node, and then on the publisher's server. */
+    void natsLeaf(Path folder) throws Exception {
+        Optional<Path> binary = NatsServer.binary();
+        if (!takesPart("nats", binary.isPresent(), "no nats-server on the PATH")) {
+            return;
+        }
+        String address = "127.0.0.1:" + Servers.freePort(EMBEDDED_PORT);
+        NatsServer hub =
+                NatsServer.configured(
+                        binary.orElseThrow(),
+                        Files.writeString(
+                                folder.resolve("hub.conf"),
+                                "leafnodes { listen: '" + address + "' }"));
+        open.push(hub);
+        NatsServer leaf =
+                NatsServer.configured(
+                        binary.orElseThrow(),
+                        Files.writeString(
+                                folder.resolve("leaf.conf"),
+                                "leafnodes { remotes: [{url: 'nats://" + address + "'}] }"));
+        open.push(leaf);
+        Map<String, Object> settings =
+                Map.of("link", "leaf node", "client", "jnats " + Nats.CLIENT_VERSION);
+        add(
+                "nats",
+                settings,
+                tally -> new NatsClientCarrier(hub.url(), leaf.url(), "far", bytes, 1, 1, tally));
+        add(
+                "nats",
+                settings,
+                tally -> new NatsClientCarrier(hub.url(), hub.url(), "near", bytes, 1, 1, tally));
+    }
+
+    /** Adds RabbitMQ with its subscriber behind a shovel, and then on the publisher's server. */
+    void rabbitShovel(Path root, Path folder) throws Exception {
+        Optional<Path> binary = RabbitServer.binary();
+        if (!takesPart("rabbitmq", binary.isPresent(), "no rabbitmq-server on the PATH")) {
+            return;
+        }
+        Optional<TopicPeer> found = TopicPeer.rabbitMq(root);
+        if (takesPart("rabbitmq", found.isPresent(), "its client cannot be fetched with Maven")) {
+            RabbitServer far =
+                    RabbitServer.start(
+                            binary.orElseThrow(), Files.createDirectories(folder.resolve("far")));
+            open.push(far);
+            RabbitServer near =
+                    RabbitServer.withShovel(
+                            binary.orElseThrow(),
+                            Files.createDirectories(folder.resolve("near")),
+                            far);
+            open.push(near);
+            TopicPeer rabbit = found.orElseThrow();
+            rabbit.start(near.port());
+            Map<String, Object> settings = new TreeMap<>(rabbit.settings());
+            settings.put("link", "shovel, no-ack");
+            add(
+                    "rabbitmq",
+                    settings,
+                    tally -> rabbit.carrierTo(far.port(), bytes, tally::received));
+            add("rabbitmq", settings, tally -> rabbit.carrier(bytes, 1, 1, tally::received));
         }
     }
 

@@ -85,7 +85,7 @@ public final class ClusterSpecs {
                 spec.applications());
     }
 
-    private static Product product(String on, int index) {
+    static Product product(String on, int index) {
         return switch (on.toLowerCase(Locale.ROOT)) {
             case "liberty" -> Product.LIBERTY;
             case "wildfly" -> Product.WILDFLY;

@@ -38,7 +38,7 @@ final class LibertyLauncher implements Launcher {
         Files.writeString(
                 overrides.resolve("node.xml"), overrides(spec, setup.allWars(spec, tree)));
         if (spec.isSecured()) {
-            Files.writeString(overrides.resolve("users.xml"), TestUsers.libertyDropIn());
+            Files.writeString(overrides.resolve("users.xml"), TestUsers.libertyDropIn(spec));
         }
         if (setup.database().isPresent()) {
             Files.copy(setup.database().get().driverJar(), server.resolve("driver.jar"));

@@ -48,7 +48,7 @@ public final class ServerCommand {
 
     private static void start(Servers servers, Options options)
             throws IOException, InterruptedException {
-        refuseWhatIsToCome(options);
+        List<String> clusters = clusters(options.value("--clusters").orElse("a"));
         int nodes = nodes(options.value("--nodes").orElse("1"));
         Map<String, String> settings = new LinkedHashMap<>(options.settings());
         String data = settings.remove("data");
@@ -65,30 +65,32 @@ public final class ServerCommand {
         if (options.flags().contains("--secure")) {
             settings.put(NodeSpec.SECURED, "true");
         }
-        String cluster = options.value("--clusters").orElse("a");
+        String on = options.value("--on").orElse("liberty");
+        Set<Application> applications = Set.of(Application.MPREG, Application.SAMPLE);
+        boolean federated = clusters.size() > 1;
+        Map<String, Integer> sizes = new LinkedHashMap<>();
+        clusters.forEach(cluster -> sizes.put(cluster, nodes));
+        List<NodeSpec> members =
+                federated
+                        ? FederationSpecs.chain(
+                                servers, sizes, on, wanted, withQuakeRules(settings), applications)
+                        : ClusterSpecs.of(servers, "n", on, nodes, wanted, settings, applications);
         List<NodeSpec> specs = new ArrayList<>();
-        for (NodeSpec member :
-                ClusterSpecs.of(
-                        servers,
-                        "n",
-                        options.value("--on").orElse("liberty"),
-                        nodes,
-                        wanted,
-                        settings,
-                        Set.of(Application.MPREG, Application.SAMPLE))) {
+        for (NodeSpec member : members) {
             Path own =
                     data == null
                             ? member.data()
-                            : Path.of(data, nodes == 1 ? "" : member.node()).toAbsolutePath();
+                            : Path.of(data, members.size() == 1 ? "" : member.node())
+                                    .toAbsolutePath();
             specs.add(
                     new NodeSpec(
                             member.product(),
                             member.node(),
-                            cluster,
+                            federated ? member.cluster() : clusters.get(0),
                             member.port(),
                             member.folder(),
                             own,
-                            nodes == 1 ? settings : member.settings(),
+                            members.size() == 1 ? settings : member.settings(),
                             specs.isEmpty()
                                     ? Set.of(
                                             Application.MPREG,
@@ -96,7 +98,12 @@ public final class ServerCommand {
                                             Application.ORDERS)
                                     : member.applications()));
         }
-        for (RunningNode node : servers.startCluster(specs)) {
+        List<RunningNode> running = servers.startCluster(specs);
+        if (federated && !FederationSpecs.awaitPaths(specs)) {
+            System.err.println(
+                    "not all clusters reach each other; federation.status has the reasons");
+        }
+        for (RunningNode node : running) {
             System.out.println(node.line());
             System.err.println("the earthquake desk: " + node.spec().http() + "/desk/");
         }
@@ -111,9 +118,24 @@ public final class ServerCommand {
         return Integer.parseInt(text);
     }
 
-    private static void refuseWhatIsToCome(Options options) {
-        if (options.value("--clusters").orElse("a").contains(",")) {
-            throw new UsageException("--clusters: several clusters are not there yet, name one");
+    private static List<String> clusters(String text) {
+        List<String> names = List.of(text.strip().split("\\s*,\\s*", -1));
+        if (Set.copyOf(names).size() < names.size()
+                || !names.stream().allMatch(name -> name.matches("[\\w-]{1,60}"))) {
+            throw new UsageException(
+                    "--clusters takes different names of letters, digits, '_' and '-', not '"
+                            + text
+                            + "'");
         }
+        return names;
+    }
+
+    private static Map<String, String> withQuakeRules(Map<String, String> settings) {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        for (String strength : List.of("strong", "major", "great")) {
+            all.putIfAbsent(
+                    FederationSpecs.RULE + strength, "quake.*." + strength + " kinds=pubsub");
+        }
+        return all;
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Starts servers and remembers them by their process ids, until they are stopped. */
 public final class Servers {
@@ -46,7 +47,10 @@ public final class Servers {
         return run(spec, List.of());
     }
 
-    /** Starts servers and waits until they have one view. If that fails, stops them again. */
+    /**
+     * Starts servers and waits until those of each cluster have one view. If that fails, stops them
+     * again.
+     */
     public List<RunningNode> startCluster(List<NodeSpec> specs)
             throws IOException, InterruptedException {
         List<RunningNode> nodes = new ArrayList<>();
@@ -56,8 +60,11 @@ public final class Servers {
                         "starting " + spec.product().label() + " at " + spec.http() + " ...");
                 nodes.add(start(spec));
             }
-            if (specs.size() > 1) {
-                NodeProbe.awaitCluster(specs);
+            for (List<NodeSpec> members :
+                    specs.stream().collect(Collectors.groupingBy(NodeSpec::cluster)).values()) {
+                if (members.size() > 1) {
+                    NodeProbe.awaitCluster(members);
+                }
             }
             return nodes;
         } catch (IOException | RuntimeException e) {

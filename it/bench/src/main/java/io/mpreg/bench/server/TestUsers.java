@@ -34,6 +34,14 @@ public final class TestUsers {
 
     private TestUsers() {}
 
+    /* Each linked cluster is a user too. */
+    private static Map<String, String> roles(NodeSpec spec) {
+        Map<String, String> all = new LinkedHashMap<>(ROLES);
+        FederationSpecs.neighbours(spec)
+                .forEach(cluster -> all.putIfAbsent(cluster, "mpreg-federation"));
+        return all;
+    }
+
     /** The {@code Authorization} header of the administrator. */
     public static String authorization() {
         String pair = ADMIN + ":" + PASSWORD;
@@ -41,30 +49,39 @@ public final class TestUsers {
     }
 
     /** A drop-in for Open Liberty: the feature, and a registry with groups named as the roles. */
-    static String libertyDropIn() {
+    static String libertyDropIn(NodeSpec spec) {
         List<String> lines = new ArrayList<>();
         lines.add("<server>");
         lines.add("  <featureManager><feature>appSecurity-5.0</feature></featureManager>");
         lines.add("  <basicRegistry id=\"basic\" realm=\"mpreg\">");
-        ROLES.forEach(
-                (user, role) -> {
-                    lines.add("    <user name=\"" + user + "\" password=\"" + PASSWORD + "\"/>");
-                    lines.add("    <group name=\"" + role + "\">");
-                    lines.add("      <member name=\"" + user + "\"/></group>");
-                });
+        Map<String, String> members = new LinkedHashMap<>();
+        roles(spec)
+                .forEach(
+                        (user, role) -> {
+                            lines.add(
+                                    "    <user name=\""
+                                            + user
+                                            + "\" password=\""
+                                            + PASSWORD
+                                            + "\"/>");
+                            members.merge(role, "<member name=\"" + user + "\"/>", String::concat);
+                        });
+        members.forEach(
+                (role, users) ->
+                        lines.add("    <group name=\"" + role + "\">" + users + "</group>"));
         lines.add("  </basicRegistry>");
         lines.add("</server>");
         return String.join("\n", lines) + "\n";
     }
 
     /** WildFly's {@code application-users.properties}. */
-    static List<String> wildflyUsers() {
-        return ROLES.keySet().stream().map(user -> user + "=" + digest(user)).toList();
+    static List<String> wildflyUsers(NodeSpec spec) {
+        return roles(spec).keySet().stream().map(user -> user + "=" + digest(user)).toList();
     }
 
     /** WildFly's {@code application-roles.properties}. */
-    static List<String> wildflyRoles() {
-        return ROLES.entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).toList();
+    static List<String> wildflyRoles(NodeSpec spec) {
+        return roles(spec).entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).toList();
     }
 
     /* The form that WildFly's properties realm keeps passwords in. */

@@ -33,10 +33,10 @@ final class WildFlyLauncher implements Launcher {
             Path configuration = base.resolve("configuration");
             Files.write(
                     configuration.resolve("application-users.properties"),
-                    TestUsers.wildflyUsers());
+                    TestUsers.wildflyUsers(spec));
             Files.write(
                     configuration.resolve("application-roles.properties"),
-                    TestUsers.wildflyRoles());
+                    TestUsers.wildflyRoles(spec));
         }
         Path modules = spec.folder().resolve("modules");
         Path api = Files.createDirectories(modules.resolve("mpreg/api/main"));

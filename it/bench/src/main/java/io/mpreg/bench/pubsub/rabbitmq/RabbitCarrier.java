@@ -17,27 +17,34 @@ import java.util.function.IntConsumer;
 final class RabbitCarrier implements Carrier {
 
     private static final String EXCHANGE = "bench";
-    private static final String TOPIC = "bench.orders.created";
-    private static final String PATTERN = "bench.*.created";
     private static final AMQP.BasicProperties NOTHING = new AMQP.BasicProperties();
 
     private final ConnectionFactory factory = new ConnectionFactory();
     private final List<Connection> connections = new ArrayList<>();
     private final Channel publisher;
     private final byte[] payload;
+    private final String topic;
 
-    RabbitCarrier(int port, int bytes, int subscribing, int each, IntConsumer received)
+    RabbitCarrier(
+            int from,
+            int to,
+            String root,
+            int bytes,
+            int subscribing,
+            int each,
+            IntConsumer received)
             throws Exception {
         factory.setHost("127.0.0.1");
-        factory.setPort(port);
+        factory.setPort(from);
+        topic = root + ".orders.created";
         publisher = channel();
-        publisher.exchangeDeclare(EXCHANGE, "topic", false, true, null);
+        factory.setPort(to);
         for (int c = 0; c < subscribing; c++) {
             Channel channel = channel();
             for (int s = 0; s < each; s++) {
                 int receiver = c * each + s;
                 String queue = channel.queueDeclare().getQueue();
-                channel.queueBind(queue, EXCHANGE, PATTERN);
+                channel.queueBind(queue, EXCHANGE, root + ".*.created");
                 channel.basicConsume(
                         queue, true, (tag, message) -> received.accept(receiver), tag -> {});
             }
@@ -49,12 +56,14 @@ final class RabbitCarrier implements Carrier {
     private Channel channel() throws Exception {
         Connection connection = factory.newConnection();
         connections.add(connection);
-        return connection.createChannel();
+        Channel channel = connection.createChannel();
+        channel.exchangeDeclare(EXCHANGE, "topic", false, true, null);
+        return channel;
     }
 
     @Override
     public void publish() throws IOException {
-        publisher.basicPublish(EXCHANGE, TOPIC, NOTHING, payload);
+        publisher.basicPublish(EXCHANGE, topic, NOTHING, payload);
     }
 
     @Override

@@ -18,7 +18,12 @@ public final class RabbitTopics implements TopicPeer {
     @Override
     public Carrier carrier(int bytes, int connections, int each, IntConsumer received)
             throws Exception {
-        return new RabbitCarrier(port, bytes, connections, each, received);
+        return new RabbitCarrier(port, port, "bench", bytes, connections, each, received);
+    }
+
+    @Override
+    public Carrier carrierTo(int other, int bytes, IntConsumer received) throws Exception {
+        return new RabbitCarrier(port, other, "far", bytes, 1, 1, received);
     }
 
     @Override

@@ -1,0 +1,102 @@
+package io.mpreg.bench.federation;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.federation.LinkStatus;
+import io.mpreg.bench.Options;
+import io.mpreg.bench.server.Application;
+import io.mpreg.bench.server.FederationSpecs;
+import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.bench.server.RunningNode;
+import io.mpreg.bench.server.Servers;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The servers, proxies and clients of one run, which are closed in reverse order. */
+final class LinkedServers implements AutoCloseable {
+
+    private static final int PORT = 9580;
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private final Servers servers;
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    LinkedServers(Path root) {
+        servers = new Servers(root);
+    }
+
+    /** Returns the specs of a chain of clusters, in the order of their names. */
+    List<NodeSpec> chain(Map<String, Integer> sizes, String on, Options options)
+            throws IOException {
+        Map<String, String> settings = new HashMap<>(options.settings());
+        settings.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        return FederationSpecs.chain(
+                servers,
+                new TreeMap<>(sizes),
+                on,
+                options.number("port", PORT),
+                settings,
+                Set.of(Application.MPREG));
+    }
+
+    List<RunningNode> start(List<NodeSpec> specs) throws IOException, InterruptedException {
+        List<RunningNode> nodes = servers.startCluster(specs);
+        nodes.forEach(node -> open.push(() -> servers.stop(node)));
+        if (!FederationSpecs.awaitPaths(specs)) {
+            throw new IOException("the clusters have not linked, see " + specs.get(0).folder());
+        }
+        return nodes;
+    }
+
+    LinkProxy proxy(NodeSpec target) throws IOException {
+        LinkProxy proxy = new LinkProxy(target.port());
+        open.push(proxy);
+        return proxy;
+    }
+
+    RemoteMpregClient connect(int port) {
+        RemoteMpregClient client =
+                MpregClients.connect(RemoteOptions.to("ws://127.0.0.1:" + port + "/mpreg/ws"));
+        open.push(client);
+        return client;
+    }
+
+    static LinkStatus link(MpregClient client, String neighbour) {
+        return client.federation().status().link(neighbour).orElseThrow();
+    }
+
+    static void await(Supplier<String> what, BooleanSupplier condition)
+            throws InterruptedException {
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - end > 0) {
+                throw new IllegalStateException("waited in vain for " + what.get());
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        if (!open.isEmpty()) {
+            try {
+                open.pop().close();
+            } finally {
+                close();
+            }
+        }
+    }
+}
