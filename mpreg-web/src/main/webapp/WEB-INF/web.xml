@@ -26,6 +26,20 @@
     <url-pattern>/api/ticket</url-pattern>
   </filter-mapping>
 
+  <filter>
+    <filter-name>browser</filter-name>
+    <filter-class>io.mpreg.web.endpoint.BrowserFilter</filter-class>
+  </filter>
+  <filter-mapping>
+    <filter-name>browser</filter-name>
+    <url-pattern>/api/v1/*</url-pattern>
+    <url-pattern>/metrics</url-pattern>
+    <url-pattern>/index.html</url-pattern>
+    <url-pattern>/console/*</url-pattern>
+    <dispatcher>REQUEST</dispatcher>
+    <dispatcher>FORWARD</dispatcher>
+  </filter-mapping>
+
   <!-- No security constraints: the filter reads from the configuration whether users must authenticate. -->
   <filter>
     <filter-name>authentication</filter-name>
@@ -37,6 +51,12 @@
     <url-pattern>/federation</url-pattern>
     <url-pattern>/ws</url-pattern>
     <url-pattern>/api/*</url-pattern>
+    <url-pattern>/metrics</url-pattern>
+    <url-pattern>/index.html</url-pattern>
+    <url-pattern>/console/*</url-pattern>
+    <!-- A server may forward to the welcome file. -->
+    <dispatcher>REQUEST</dispatcher>
+    <dispatcher>FORWARD</dispatcher>
   </filter-mapping>
 
   <filter>
@@ -77,6 +97,20 @@
     <servlet-name>ticket</servlet-name>
     <url-pattern>/api/ticket</url-pattern>
   </servlet-mapping>
+
+  <servlet>
+    <servlet-name>rest</servlet-name>
+    <servlet-class>io.mpreg.web.rest.RestServlet</servlet-class>
+  </servlet>
+  <servlet-mapping>
+    <servlet-name>rest</servlet-name>
+    <url-pattern>/api/v1/*</url-pattern>
+    <url-pattern>/metrics</url-pattern>
+  </servlet-mapping>
+
+  <welcome-file-list>
+    <welcome-file>index.html</welcome-file>
+  </welcome-file-list>
 
   <servlet>
     <servlet-name>access</servlet-name>

@@ -23,27 +23,22 @@ class SubpackageRulesTest {
 
     /** The subpackages of each system. Each one may use only those after it. */
     private static final Map<String, String> LAYERS =
-            Map.of(
-                    "cache",
-                    "cluster cluster.protocol operation region store structure spi",
-                    "cluster",
-                    "catalog link spi",
-                    "consensus",
-                    "raft log spi",
-                    "journal",
-                    "maintenance recovery log segment disk spi",
-                    "pubsub",
-                    "cluster cluster.protocol publish durable deliver buffer event backlog store spi",
-                    "queue",
-                    "replica live state capacity store spi",
-                    "rpc",
-                    "cluster trigger durable run await provider graph spi",
-                    "session",
-                    "admin cache queue rpc topic core spi",
-                    "topic",
-                    "table",
-                    "transport",
-                    "spi");
+            Map.ofEntries(
+                    Map.entry("admin", "resource inquiry spi"),
+                    Map.entry(
+                            "cache",
+                            "cluster cluster.protocol operation region store structure spi"),
+                    Map.entry("cluster", "catalog link spi"),
+                    Map.entry("consensus", "raft log spi"),
+                    Map.entry("journal", "maintenance recovery log segment disk spi"),
+                    Map.entry(
+                            "pubsub",
+                            "cluster cluster.protocol publish durable deliver buffer event backlog store spi"),
+                    Map.entry("queue", "replica live state capacity store spi"),
+                    Map.entry("rpc", "cluster trigger durable run await provider graph spi"),
+                    Map.entry("session", "admin cache queue rpc topic core spi"),
+                    Map.entry("topic", "table"),
+                    Map.entry("transport", "spi"));
 
     /** Implementations of a port, each with the one outside package that constructs it. */
     private static final Map<String, String> ADAPTERS =

@@ -3,6 +3,7 @@ package io.mpreg.ejb;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.ejb.admin.AdminPort;
 import io.mpreg.ejb.cluster.Dialler;
 import io.mpreg.ejb.cluster.Fabric;
 import io.mpreg.ejb.cluster.FabricAcceptor;
@@ -78,6 +79,7 @@ public class NodeBean {
     @Inject NodeVitals vitals;
     @Inject SessionAcceptor door;
     @Inject TicketIssuer office;
+    @Inject AdminPort admin;
     @Inject FabricAcceptor members;
     @Inject Dialler dialler;
     @Inject FederationAcceptor gateways;
@@ -105,6 +107,7 @@ public class NodeBean {
                                 node::stay);
             }
             node.onApplicationStopped(platform.workers()::renew);
+            admin.open(node, configuration, platform.platform(), ConfigProvider.getConfig());
             running.started(node);
             vitals.begin(new LocalVitals(node, configuration.node().data(), probe));
             office.open(tickets(configuration, node, platform));
@@ -155,6 +158,7 @@ public class NodeBean {
             departure = null;
         }
         office.shut();
+        admin.shut();
         vitals.end();
         running.stopped();
         if (bridge != null) {

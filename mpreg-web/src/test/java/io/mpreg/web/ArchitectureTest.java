@@ -19,7 +19,8 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat(
                             resideInAPackage("io.mpreg.engine..")
-                                    .and(resideOutsideOfPackage("io.mpreg.engine.transport.spi")));
+                                    .and(resideOutsideOfPackage("io.mpreg.engine.transport.spi"))
+                                    .and(resideOutsideOfPackage("io.mpreg.engine.admin.spi")));
 
     @ArchTest
     static final ArchRule socketsKnowNothingOfClientSessions =

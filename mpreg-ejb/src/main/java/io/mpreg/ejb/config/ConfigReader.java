@@ -1,13 +1,18 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.engine.admin.spi.EffectiveSetting;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Reads configuration keys and collects everything that is wrong with them.
@@ -20,6 +25,7 @@ final class ConfigReader {
     private final Set<String> read = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<String> notices = new ArrayList<>();
+    private final Map<String, String> defaults = new HashMap<>();
 
     /** Creates a reader over a function that returns the value of a key, if it is set. */
     ConfigReader(Function<String, Optional<String>> source) {
@@ -52,7 +58,34 @@ final class ConfigReader {
                 .ifPresent(text -> notices.add(key + " = '" + text + "' has no effect: " + reason));
     }
 
+    /** Returns the keys read so far. Those that are set have an empty source. */
+    List<EffectiveSetting> settings() {
+        List<EffectiveSetting> all = new ArrayList<>();
+        for (String key : List.copyOf(read)) {
+            String fallback = defaults.getOrDefault(key, "");
+            Optional<String> given = value(key);
+            all.add(
+                    new EffectiveSetting(
+                            key,
+                            given.orElse(fallback),
+                            fallback,
+                            given.isPresent() ? "" : "default"));
+        }
+        return all;
+    }
+
+    private static String shown(Object value) {
+        if (value instanceof Collection<?> items) {
+            return items.stream()
+                    .map(ConfigReader::shown)
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+        }
+        return value instanceof Duration time ? ValueParser.text(time) : String.valueOf(value);
+    }
+
     String text(String key, String otherwise) {
+        defaults.put(key, otherwise);
         return value(key).orElse(otherwise);
     }
 
@@ -160,6 +193,7 @@ final class ConfigReader {
     }
 
     private <T> T convert(String key, T otherwise, String valid, Function<String, T> conversion) {
+        defaults.put(key, shown(otherwise));
         Optional<String> text = value(key);
         if (text.isEmpty()) {
             return otherwise;

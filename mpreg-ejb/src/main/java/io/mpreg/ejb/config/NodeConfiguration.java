@@ -26,6 +26,7 @@ import java.util.function.Function;
  * @param tickets the limits of browser tickets
  * @param fabric the settings of the links to other nodes
  * @param dialling the credentials for links to other clusters
+ * @param operator the settings of the metrics, and the values of all keys
  * @param keys all known keys
  * @param notices warnings about valid values, one line each
  */
@@ -36,6 +37,7 @@ public record NodeConfiguration(
         TicketSettings tickets,
         FabricSettings fabric,
         DialSettings dialling,
+        OperatorKeys operator,
         Set<String> keys,
         List<String> notices) {
 
@@ -118,11 +120,20 @@ public record NodeConfiguration(
         FederationKeys federation = new FederationKeys(keys, names, node.identity().cluster());
         node = federation.federation(socket.secured()).map(node::federated).orElse(node);
         DialSettings dialling = federation.dialling();
+        OperatorKeys operator = OperatorKeys.read(keys, gate.access());
         if (!keys.problems().isEmpty()) {
             throw MpregConfigException.of(keys.problems());
         }
         return new NodeConfiguration(
-                node, workers, socket, tickets, fabric, dialling, keys.read(), keys.notices());
+                node,
+                workers,
+                socket,
+                tickets,
+                fabric,
+                dialling,
+                operator,
+                keys.read(),
+                keys.notices());
     }
 
     /** Returns the names that have the node's prefix but are not keys, most likely typos. */

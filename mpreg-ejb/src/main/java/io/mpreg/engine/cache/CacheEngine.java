@@ -25,6 +25,7 @@ import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
+import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
@@ -200,6 +201,14 @@ public final class CacheEngine implements AutoCloseable {
         Map<String, CacheStats> all = new TreeMap<>();
         core.regions().all().forEach(region -> all.put(region.name(), region.stats()));
         return all;
+    }
+
+    /** Returns the keys on which an entry depends; none if there is no such entry. */
+    public Set<KeyRef> inputs(String region, String key) {
+        return Optional.ofNullable(core.regions().find(region))
+                .map(found -> found.peek(key))
+                .map(entry -> entry.attributes().inputs())
+                .orElse(Set.of());
     }
 
     /** Returns the names of the existing regions. */

@@ -11,6 +11,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.SessionDirectory;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
@@ -37,6 +38,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The sessions of a node.
@@ -168,6 +170,16 @@ public final class Sessions implements AutoCloseable {
                                 session -> session.caller().application(),
                                 SessionCore::name,
                                 (first, second) -> first));
+    }
+
+    /** Describes this node's sessions, as {@code session.list} does. */
+    public Stream<Map<String, Object>> descriptions() {
+        return open.stream().map(SessionDirectory::describe);
+    }
+
+    /** Describes the breakers of this node's sessions, as {@code transport.breakers} does. */
+    public Stream<Map<String, Object>> breakers() {
+        return open.stream().map(BreakerOperations::describe);
     }
 
     /** Reports the metrics of client connections. */

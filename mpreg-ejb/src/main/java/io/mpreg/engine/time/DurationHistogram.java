@@ -2,6 +2,7 @@ package io.mpreg.engine.time;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.LongStream;
 
 /**
  * Counts of durations in the fixed buckets of all exported histograms.
@@ -10,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 public final class DurationHistogram {
     private static final long[] BOUNDS =
-            java.util.stream.LongStream.of(
+            LongStream.of(
                             100,
                             1_000,
                             5_000,

@@ -24,13 +24,16 @@ final class OriginRule {
         if (allowsAll(settings) || isListed(settings, origin)) {
             return true;
         }
+        return !hasForeignName(settings, notes)
+                && isOwn(origin, notes.host().toLowerCase(Locale.ROOT));
+    }
+
+    static boolean hasForeignName(SocketSettings settings, Handshake.Notes notes) {
         String host = notes.host().toLowerCase(Locale.ROOT);
         // DNS rebinding: any site can make its own name resolve to the loopback address.
-        boolean foreignName =
-                !settings.secured()
-                        && notes.loopback()
-                        && !ExposureCheck.isLoopback(host.replaceFirst(":\\d+$", ""));
-        return !foreignName && isOwn(origin, host);
+        return !settings.secured()
+                && notes.loopback()
+                && !ExposureCheck.isLoopback(host.replaceFirst(":\\d+$", ""));
     }
 
     static boolean allowsAll(SocketSettings settings) {
@@ -64,7 +67,7 @@ final class OriginRule {
     /*
      * Compares host and port only, because a proxy may terminate TLS.
      */
-    private static boolean isOwn(String origin, String host) {
+    static boolean isOwn(String origin, String host) {
         try {
             URI uri = URI.create(origin);
             String authority = uri.getRawAuthority();

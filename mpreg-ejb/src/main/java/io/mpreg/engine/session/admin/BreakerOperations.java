@@ -38,7 +38,7 @@ public final class BreakerOperations {
         answer.ok("breakers", shown);
     }
 
-    private static Map<String, Object> describe(SessionCore session) {
+    public static Map<String, Object> describe(SessionCore session) {
         HealthReading health = session.health().read();
         return WireValues.object(
                 "session", session.id(),

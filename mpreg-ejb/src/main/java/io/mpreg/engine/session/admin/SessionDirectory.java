@@ -164,7 +164,7 @@ public final class SessionDirectory {
                         .orElse(true);
     }
 
-    private static Map<String, Object> describe(SessionCore session) {
+    public static Map<String, Object> describe(SessionCore session) {
         Caller caller = session.caller();
         return WireValues.object(
                 "session",

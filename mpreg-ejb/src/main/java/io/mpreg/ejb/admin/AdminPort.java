@@ -1,0 +1,98 @@
+package io.mpreg.ejb.admin;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.ejb.config.OperatorKeys;
+import io.mpreg.ejb.session.User;
+import io.mpreg.engine.admin.Administration;
+import io.mpreg.engine.admin.spi.RestRequest;
+import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.time.Platform;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers REST requests and scrapes, and exports the metrics, while the node is running.
+ * Thread-safe.
+ */
+@ApplicationScoped
+public class AdminPort {
+    private static final Logger LOG = System.getLogger(AdminPort.class.getName());
+
+    private final List<Runnable> closings = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Administration administration;
+
+    /** Starts answering and exporting. */
+    public void open(
+            LocalNode node, NodeConfiguration configuration, Platform platform, Config config) {
+        OperatorKeys keys = configuration.operator();
+        node.exchange().countPatterns(keys.topics());
+        Administration opened =
+                new Administration(
+                        node,
+                        configuration.node(),
+                        platform,
+                        keys.effective(
+                                key ->
+                                        Objects.requireNonNullElse(
+                                                config.getConfigValue(key).getSourceName(),
+                                                "environment")));
+        closings.add(opened::close);
+        closings.add(MetricsBean.register(node.metrics(), node.info().node())::unregister);
+        try {
+            ServerMetrics.find(node.metrics(), keys.serverNames())
+                    .ifPresent(
+                            exporter -> {
+                                closings.add(exporter::close);
+                                opened.onSample(exporter::update);
+                                exporter.update();
+                            });
+        } catch (LinkageError e) {
+            LOG.log(Level.DEBUG, "the server has no MicroProfile Metrics: {0}", e.toString());
+        } catch (RuntimeException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "MicroProfile Metrics has refused the metrics; /mpreg/metrics has them",
+                    e);
+        }
+        administration = opened;
+    }
+
+    /** Stops answering and exporting. */
+    public void shut() {
+        administration = null;
+        closings.forEach(Runnable::run);
+        closings.clear();
+    }
+
+    /** Answers a request below {@code /api/v1}. */
+    public RestResponse answer(User user, String address, RestRequest request) {
+        Administration open = administration;
+        return open == null ? unavailable() : open.answer(caller(user, address), request);
+    }
+
+    /** Answers a scrape of Prometheus. */
+    public RestResponse scrape(User user, String address) {
+        Administration open = administration;
+        return open == null ? unavailable() : open.scrape(caller(user, address));
+    }
+
+    private static Caller caller(User user, String address) {
+        return new Caller("http " + address, user.name(), user.roles(), Caller.Origin.REMOTE);
+    }
+
+    private static RestResponse unavailable() {
+        return RestResponse.problem(
+                MpregException.of(
+                        ErrorCode.UNAVAILABLE, "the node is starting or stopping; try again"));
+    }
+}

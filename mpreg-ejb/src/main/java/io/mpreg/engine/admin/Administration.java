@@ -1,0 +1,216 @@
+package io.mpreg.engine.admin;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.admin.inquiry.AuditLog;
+import io.mpreg.engine.admin.inquiry.Handlers;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MetricHistory;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.resource.Resources;
+import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.engine.admin.spi.RestRequest;
+import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.metric.PrometheusText;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.json.Json;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/**
+ * The REST API and the Prometheus scrape of a node. Any node answers for its whole cluster; a
+ * scrape covers one node.
+ *
+ * <p><b>Threads.</b> Thread-safe. A request blocks its thread.
+ *
+ * <p><b>Failure.</b> Every error becomes a problem response.
+ */
+public final class Administration implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Administration.class.getName());
+
+    /**
+     * The limit of requests in progress, which bounds their memory and the server's threads that
+     * they hold.
+     */
+    static final int MAX_REQUESTS = 128;
+
+    private static final long RETRY_AFTER_MS = 1_000;
+
+    private final LocalNode node;
+    private final Platform platform;
+    private final OpenApi api = new OpenApi();
+    private final RequestReader reader;
+    private final Handlers handlers;
+    private final MetricHistory history;
+    private final Semaphore slots = new Semaphore(MAX_REQUESTS);
+    private final LongAdder refused = new LongAdder();
+    private volatile Runnable onSample = () -> {};
+    private volatile boolean closed;
+
+    /** Starts to keep the node's history, and to answer other members. */
+    public Administration(
+            LocalNode node,
+            NodeSettings settings,
+            Platform platform,
+            List<EffectiveSetting> configuration) {
+        this.node = node;
+        this.platform = platform;
+        reader = new RequestReader(api, settings.session().maxFrame());
+        history = new MetricHistory(node.metrics(), platform.clock());
+        handlers = new Handlers(node).add("getOpenApi", in -> api.document());
+        Resources.register(handlers, history, platform, settings.data(), configuration);
+        handlers.serve(platform.workers());
+        node.monitor().gauge("rest.refused", refused::sum);
+        sampleLater();
+    }
+
+    /** Sets an action that runs on a worker after each periodic reading of the metrics. */
+    public void onSample(Runnable action) {
+        onSample = action;
+    }
+
+    private void sampleLater() {
+        platform.timers()
+                .schedule(
+                        MetricHistory.STEP,
+                        () -> {
+                            if (!closed) {
+                                platform.workers().execute(this::sample);
+                            }
+                        });
+    }
+
+    private void sample() {
+        sampleLater();
+        history.sample();
+        onSample.run();
+    }
+
+    /** Answers a request below {@code /api/v1}. */
+    public RestResponse answer(Caller caller, RestRequest request) {
+        return guarded(
+                () -> {
+                    OpenApi.Match match = api.match(request.method(), request.path());
+                    Inquiry in = handlers.inquiry(caller, reader.read(match, request));
+                    in.permissions().limits().charge(1);
+                    return response(
+                            request,
+                            request.method().equals("GET")
+                                    ? handlers.run(match.id(), in)
+                                    : audited(match.id(), in));
+                });
+    }
+
+    private Row audited(String operation, Inquiry in) {
+        String outcome = "failed";
+        try {
+            Row result = handlers.run(operation, in);
+            Row effect =
+                    new Row()
+                            .withFrom(
+                                    result,
+                                    "purged",
+                                    "invalidated",
+                                    "messageId",
+                                    "task",
+                                    "state",
+                                    "total");
+            outcome = effect.isEmpty() ? "ok" : "ok " + effect;
+            return result;
+        } catch (MpregException e) {
+            outcome = e.code().id() + " " + e.getMessage();
+            throw e;
+        } finally {
+            AuditLog.write(in.caller(), operation, in.given(), outcome);
+        }
+    }
+
+    private static RestResponse response(RestRequest request, Row result) {
+        Payload body = Payload.json(Json.write(result));
+        if (request.method().equals("POST") && result.text("state").equals("RUNNING")) {
+            return new RestResponse(202, Map.of("Location", "/tasks/" + result.text("task")), body);
+        }
+        return new RestResponse(
+                result.flag("created") ? 201 : 200,
+                result.containsKey("etag") ? Map.of("ETag", result.text("etag")) : Map.of(),
+                body);
+    }
+
+    /** Returns the metrics as Prometheus text, without the names that the caller may not see. */
+    public RestResponse scrape(Caller caller) {
+        return guarded(
+                () -> {
+                    Permissions reading = node.gate().permissions(caller);
+                    reading.authorize(Action.MONITOR, "monitor.metrics");
+                    String text =
+                            PrometheusText.of(
+                                    node.metrics()
+                                            .read((label, value) -> sees(reading, label, value)));
+                    return new RestResponse(
+                            200,
+                            Map.of(),
+                            new Payload(
+                                    PrometheusText.CONTENT_TYPE,
+                                    text.getBytes(StandardCharsets.UTF_8)));
+                });
+    }
+
+    private static boolean sees(Permissions reader, String label, String value) {
+        return switch (label) {
+            case "queue" -> reader.seesQueue(value);
+            case "region" -> reader.seesRegion(value);
+            case "function" -> reader.seesFunction(value);
+            case "pattern" -> value.isEmpty() || reader.allows(Action.SUBSCRIBE, value);
+            default -> true;
+        };
+    }
+
+    private RestResponse guarded(Supplier<RestResponse> request) {
+        if (!slots.tryAcquire()) {
+            refused.increment();
+            return RestResponse.problem(
+                    MpregLimitException.refusal(
+                            MAX_REQUESTS + " REST requests are in progress; try again",
+                            MAX_REQUESTS,
+                            RETRY_AFTER_MS));
+        }
+        try {
+            return request.get();
+        } catch (MpregException e) {
+            return RestResponse.problem(e);
+        } catch (RuntimeException e) {
+            String incident = node.monitor().trackingId(MpregSystem.TRANSPORT);
+            LOG.log(
+                    Level.ERROR,
+                    "MPREG-1500: incident " + incident + ": a REST request failed",
+                    LogText.of(e));
+            return RestResponse.problem(
+                    MpregException.of(
+                            ErrorCode.INTERNAL,
+                            "the node failed; its log has incident " + incident,
+                            Map.of("incident", incident)));
+        } finally {
+            slots.release();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

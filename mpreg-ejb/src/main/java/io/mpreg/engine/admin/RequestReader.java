@@ -1,0 +1,216 @@
+package io.mpreg.engine.admin;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.spi.RestRequest;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the parameters and the body of a request, and refuses by name what the OpenAPI document
+ * does not describe. A misspelt filter must not discard all dead letters. Immutable.
+ */
+final class RequestReader {
+    private final OpenApi api;
+    private final int maxBody;
+
+    RequestReader(OpenApi api, int maxBody) {
+        this.api = api;
+        this.maxBody = maxBody;
+    }
+
+    Row read(OpenApi.Match match, RestRequest request) {
+        Row fields = new Row();
+        fields.putAll(match.names());
+        Map<String, Row> parameters = new TreeMap<>();
+        for (Row listed : match.operation().rows("parameters")) {
+            Row parameter = api.resolve(listed);
+            String name = parameter.text("name");
+            if (parameter.text("in").equals("query")) {
+                parameters.put(name, parameter);
+            } else {
+                fields.with(name, request.conditions().get(name));
+            }
+        }
+        fields.putAll(query(request.query(), parameters));
+        if (fields.containsKey("sort")) {
+            fields.with("sort", sort(match.operation(), fields.text("sort").strip()));
+        }
+        fields.putAll(body(request.body(), api.schema(match.operation().row("requestBody"))));
+        return fields;
+    }
+
+    private static Row query(String query, Map<String, Row> parameters) {
+        Row fields = new Row();
+        for (String pair : query.split("&", -1)) {
+            if (pair.isEmpty()) {
+                continue;
+            }
+            String[] parts = pair.split("=", 2);
+            String name = OpenApi.decode("query", parts[0]);
+            Row parameter = parameters.get(name);
+            if (parameter == null) {
+                throw unknown(name, parameters.keySet());
+            }
+            if (fields.containsKey(name)) {
+                throw MpregRequestException.field(name, "it is given twice");
+            }
+            String type = parameter.row("schema").text("type");
+            if (parts.length == 1 && type.equals("boolean")) {
+                fields.with(name, true);
+            } else if (parts.length == 2 && !parts[1].isEmpty()) {
+                fields.with(name, convert(name, OpenApi.decode(name, parts[1]), type));
+            }
+        }
+        parameters.forEach(
+                (name, parameter) -> {
+                    if (parameter.flag("required") && !fields.containsKey(name)) {
+                        throw MpregRequestException.field(name, "it is missing");
+                    }
+                });
+        return fields;
+    }
+
+    private static Object convert(String name, String text, String type) {
+        String word = text.strip().toLowerCase(Locale.ROOT);
+        if (type.equals("integer")) {
+            if (!word.matches("-?\\d{1,18}")) {
+                throw MpregRequestException.field(name, "it must be a whole number");
+            }
+            return Long.valueOf(word);
+        }
+        if (type.equals("boolean")) {
+            return switch (word) {
+                case "true", "1", "yes" -> true;
+                case "false", "0", "no" -> false;
+                default -> throw MpregRequestException.field(name, "it must be true or false");
+            };
+        }
+        return text;
+    }
+
+    private String sort(Row operation, String given) {
+        Row page = api.schema(operation.row("responses").row("200"));
+        Row item = api.resolve(page.row("properties").row("items").row("items")).row("properties");
+        List<String> sortable =
+                item.keySet().stream()
+                        .filter(
+                                field ->
+                                        item.row(field)
+                                                .text("type")
+                                                .matches("string|integer|number|boolean"))
+                        .toList();
+        String sign = given.startsWith("-") ? "-" : "";
+        String wanted = given.substring(sign.length());
+        return sign
+                + sortable.stream()
+                        .filter(wanted::equalsIgnoreCase)
+                        .findFirst()
+                        .or(
+                                () ->
+                                        wanted.equals("name")
+                                                ? Optional.of(sortable.get(0))
+                                                : Optional.empty())
+                        .orElseThrow(
+                                () ->
+                                        MpregRequestException.field(
+                                                "sort",
+                                                "it must be one of "
+                                                        + sortable
+                                                        + ", with - in front to descend"));
+    }
+
+    /* The media type is ignored, because curl sends that of a form unless it is told otherwise. */
+    private Row body(InputStream stream, Row schema) {
+        try {
+            byte[] bytes = stream.readNBytes(maxBody);
+            if (stream.read() >= 0) {
+                throw MpregException.of(
+                        ErrorCode.PAYLOAD_TOO_LARGE,
+                        "the body has more than " + maxBody + " bytes (mpreg.transport.max-frame)",
+                        Map.of("limit", maxBody));
+            }
+            Object tree = bytes.length == 0 ? Map.of() : Json.parse(bytes, Set.of("payload"));
+            if (!(tree instanceof Map<?, ?>)) {
+                throw MpregRequestException.field("body", "it must be a JSON object");
+            }
+            Row body = Row.of(tree);
+            checkObject("", body, schema);
+            return body;
+        } catch (JsonException e) {
+            throw MpregRequestException.field("body", "it is not JSON: " + e.getMessage());
+        } catch (IOException e) {
+            throw MpregRequestException.field("body", "it did not arrive whole");
+        }
+    }
+
+    private void checkObject(String place, Row object, Row schema) {
+        Row properties = schema.row("properties");
+        object.forEach(
+                (name, value) -> {
+                    Object described =
+                            properties.getOrDefault(name, schema.get("additionalProperties"));
+                    if (described == null) {
+                        throw unknown(place + name, properties.keySet());
+                    }
+                    check(place + name, value, Row.of(described));
+                });
+        for (Object name : schema.list("required")) {
+            if (!object.containsKey((String) name)) {
+                throw MpregRequestException.field(place + name, "it is missing");
+            }
+        }
+    }
+
+    private void check(String name, @Nullable Object value, Row described) {
+        Row resolved = api.resolve(described);
+        List<Row> choices =
+                resolved.containsKey("oneOf")
+                        ? resolved.rows("oneOf").stream().map(api::resolve).toList()
+                        : List.of(resolved);
+        Row schema =
+                choices.stream()
+                        .filter(choice -> hasType(value, choice.text("type")))
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        MpregRequestException.field(
+                                                name,
+                                                "it must be of the type "
+                                                        + choices.get(0).text("type")));
+        if (value instanceof Map<?, ?>) {
+            checkObject(name + ".", Row.of(value), schema);
+        } else if (value instanceof List<?> items) {
+            items.forEach(item -> check(name + "[]", item, schema.row("items")));
+        }
+    }
+
+    private static boolean hasType(@Nullable Object value, String type) {
+        return switch (type) {
+            case "string" -> value instanceof String;
+            case "integer", "number" -> value instanceof Number;
+            case "boolean" -> value instanceof Boolean;
+            case "array" -> value instanceof List<?>;
+            case "object" -> value instanceof Map<?, ?>;
+            default -> true;
+        };
+    }
+
+    private static MpregException unknown(String name, Set<String> known) {
+        return MpregRequestException.field(
+                LogText.of(name),
+                "it is unknown; this request takes " + (known.isEmpty() ? "none" : known));
+    }
+}

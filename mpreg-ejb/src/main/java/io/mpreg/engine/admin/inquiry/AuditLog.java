@@ -1,0 +1,40 @@
+package io.mpreg.engine.admin.inquiry;
+
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.log.LogText;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The log of all changes that were requested over REST. */
+public final class AuditLog {
+    private static final Logger LOG = System.getLogger("io.mpreg.audit");
+
+    private AuditLog() {}
+
+    /** Writes one line. The payload and headers of a message are left out. */
+    public static void write(Caller caller, String action, Row fields, String outcome) {
+        String arguments =
+                fields.entrySet().stream()
+                        .filter(field -> !Set.of("payload", "headers").contains(field.getKey()))
+                        .map(
+                                field ->
+                                        " "
+                                                + field.getKey()
+                                                + "='"
+                                                + LogText.of(field.getValue())
+                                                + "'")
+                        .collect(Collectors.joining());
+        LOG.log(
+                Level.INFO,
+                "audit: {0} ({1}): {2}{3}: {4}",
+                caller.principal().isEmpty()
+                        ? "anonymous"
+                        : "user '" + LogText.of(caller.principal()) + "'",
+                LogText.of(caller.application()),
+                action,
+                arguments,
+                LogText.of(outcome));
+    }
+}

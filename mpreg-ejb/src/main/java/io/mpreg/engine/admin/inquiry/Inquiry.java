@@ -1,0 +1,119 @@
+package io.mpreg.engine.admin.inquiry;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.queue.QueueAdministration;
+import io.mpreg.engine.session.PayloadCodec;
+import io.mpreg.engine.session.SingleRequests;
+import io.mpreg.engine.session.spi.SessionClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One request of one caller at this node. */
+public final class Inquiry {
+    private final LocalNode node;
+    private final SingleRequests protocol;
+    private final SessionClient client;
+    private final Row given;
+
+    Inquiry(LocalNode node, SingleRequests protocol, SessionClient client, Row given) {
+        this.node = node;
+        this.protocol = protocol;
+        this.client = client;
+        this.given = given;
+    }
+
+    public LocalNode node() {
+        return node;
+    }
+
+    public String nodeId() {
+        return node.info().node();
+    }
+
+    public SessionClient client() {
+        return client;
+    }
+
+    public Permissions permissions() {
+        return client.permissions();
+    }
+
+    public Caller caller() {
+        return permissions().caller();
+    }
+
+    /** Returns the parameters and the fields of the body, whose types have been checked. */
+    public Row given() {
+        return given;
+    }
+
+    /** Returns a parameter or field; empty if absent. */
+    public String text(String name) {
+        return given.text(name);
+    }
+
+    /** Returns the same caller's inquiry with other fields. */
+    public Inquiry about(Row fields) {
+        return new Inquiry(node, protocol, client, fields);
+    }
+
+    /** Checks the action {@code monitor} on the name of an operation. */
+    public void authorizeMonitor(String operation) {
+        permissions().authorize(Action.MONITOR, operation);
+    }
+
+    /** Runs an operation of the client protocol with this inquiry's fields. */
+    public Row run(String op) {
+        return run(op, given);
+    }
+
+    /** Runs an operation of the client protocol as the caller, and returns its reply. */
+    public Row run(String op, Row fields) {
+        return Row.of(await(protocol.run(client, op, fields)));
+    }
+
+    /** Waits for a future, and throws its own error. */
+    public <T> T await(CompletableFuture<T> future) {
+        try {
+            return node.cluster().isPresent() ? node.cluster().get().await(future) : future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof MpregException known ? known : e;
+        }
+    }
+
+    /** Returns the caller's access to the queues of this node. */
+    public QueueAdministration queues() {
+        return node.queues()
+                .administration(
+                        new ClientContext(
+                                caller(),
+                                new PayloadCodec(),
+                                node.gate(),
+                                Runnable::run,
+                                permissions()));
+    }
+
+    /** Returns the words of those actions that the caller may take on a name. */
+    public List<String> may(String name, Action... actions) {
+        return Stream.of(actions)
+                .filter(action -> permissions().allows(action, name))
+                .map(Action::word)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** Returns whether {@link Permissions#authorizeOwned} would pass. */
+    public boolean mayAsOwner(Action action, String name, String owner, boolean uses) {
+        return uses && permissions().owns(owner)
+                ? !permissions().isDenied(action, name)
+                : permissions().allows(action, name);
+    }
+}

@@ -1,0 +1,180 @@
+package io.mpreg.engine.admin.inquiry;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The filter, order and pages of a list. A cursor holds the position of the last item, so items
+ * that come and go do not shift later pages.
+ *
+ * @param sort the default order
+ * @param identity the fields that tell items apart
+ * @param searched the fields in which the filter looks
+ * @param size the default size of a page
+ */
+public record Paging(String sort, List<String> identity, List<String> searched, int size) {
+    /** The largest page. */
+    public static final int MAX_SIZE = 1_000;
+
+    /** The usual size of a page. */
+    public static final int SIZE = 100;
+
+    private static final String KEY = "$key";
+
+    /** Creates the paging of a list whose first identifying field is searched. */
+    public static Paging by(String sort, String... identity) {
+        return new Paging(sort, List.of(identity), List.of(identity[0]), SIZE);
+    }
+
+    /** Returns a copy that also searches these fields. */
+    public Paging searching(String... fields) {
+        return new Paging(
+                sort, identity, Stream.concat(searched.stream(), Stream.of(fields)).toList(), size);
+    }
+
+    /** Returns a copy with the largest page as its default. */
+    public Paging large() {
+        return new Paging(sort, identity, searched, MAX_SIZE);
+    }
+
+    /** Returns the size of the requested page. */
+    public static int limit(Inquiry in, int absent) {
+        long limit = in.given().containsKey("limit") ? in.given().whole("limit") : absent;
+        if (limit < 1) {
+            throw MpregRequestException.field("limit", "it must be at least 1, is " + limit);
+        }
+        return (int) Math.min(limit, MAX_SIZE);
+    }
+
+    /**
+     * Returns the test of the parameter {@code filter}: a part of a text in any letter case, where
+     * {@code *} and {@code #} stand for anything.
+     */
+    public static Predicate<String> filter(Inquiry in) {
+        String[] parts = in.text("filter").strip().toLowerCase(Locale.ROOT).split("[*#]", -1);
+        return text -> {
+            String lower = text.toLowerCase(Locale.ROOT);
+            int from = 0;
+            for (String part : parts) {
+                int at = lower.indexOf(part, from);
+                if (at < 0) {
+                    return false;
+                }
+                from = at + part.length();
+            }
+            return true;
+        };
+    }
+
+    /** Returns the requested page of rows that are all at hand. */
+    public Row page(Inquiry in, Stream<Row> rows, List<?> unanswered) {
+        Row candidates = candidates(in, rows);
+        return cut(in, candidates.rows("items"), candidates.whole("total"), unanswered);
+    }
+
+    /** Counts the matching rows, and keeps one more than the page can take. */
+    Row candidates(Inquiry in, Stream<Row> rows) {
+        Predicate<String> filter = filter(in);
+        Comparator<Row> order = order(in);
+        Optional<Row> after = position(in);
+        int limit = limit(in, size);
+        TreeSet<Row> first = new TreeSet<>(order);
+        Map<String, Integer> repeats = new HashMap<>();
+        rows.filter(
+                        row ->
+                                searched.stream()
+                                        .anyMatch(
+                                                field ->
+                                                        filter.test(
+                                                                row.getOrDefault(field, "")
+                                                                        .toString())))
+                .forEachOrdered(
+                        row -> {
+                            String key =
+                                    identity.stream()
+                                            .map(row::text)
+                                            .collect(Collectors.joining("\n"));
+                            row.put(KEY, key + "\n" + repeats.merge(key, 1, Integer::sum));
+                            if (after.isEmpty() || order.compare(row, after.get()) > 0) {
+                                first.add(row);
+                            }
+                            if (first.size() > limit + 1) {
+                                first.pollLast();
+                            }
+                        });
+        return new Row()
+                .with("items", List.copyOf(first))
+                .with("total", repeats.values().stream().mapToLong(Integer::longValue).sum());
+    }
+
+    Row merge(Inquiry in, Handlers.Gathered parts) {
+        return cut(
+                in,
+                parts.items().sorted(order(in)).toList(),
+                Row.sum(parts.byNode().values()).whole("total"),
+                parts.unanswered());
+    }
+
+    private Row cut(Inquiry in, List<Row> sorted, long total, List<?> unanswered) {
+        List<Row> items = sorted.subList(0, Math.min(sorted.size(), limit(in, size)));
+        Row page = new Row().with("items", items).with("total", total);
+        if (items.size() < sorted.size()) {
+            Row last =
+                    new Row()
+                            .withFrom(items.get(items.size() - 1), KEY, field(in))
+                            .with("$sort", sort(in));
+            page.with(
+                    "cursor",
+                    Base64.getUrlEncoder().withoutPadding().encodeToString(Json.write(last)));
+        }
+        items.forEach(item -> item.remove(KEY));
+        return page.with("unanswered", unanswered);
+    }
+
+    private Optional<Row> position(Inquiry in) {
+        if (in.text("cursor").isEmpty()) {
+            return Optional.empty();
+        }
+        Row last;
+        try {
+            last = Row.of(Json.parse(Base64.getUrlDecoder().decode(in.text("cursor"))));
+        } catch (IllegalArgumentException | JsonException unreadable) {
+            last = new Row();
+        }
+        if (!last.text("$sort").equals(sort(in))) {
+            throw MpregRequestException.field(
+                    "cursor", "it is not from this list in this order; start without it");
+        }
+        return Optional.of(last);
+    }
+
+    private String sort(Inquiry in) {
+        return in.text("sort").isEmpty() ? sort : in.text("sort");
+    }
+
+    private String field(Inquiry in) {
+        return sort(in).replace("-", "");
+    }
+
+    private Comparator<Row> order(Inquiry in) {
+        String field = field(in);
+        Comparator<Row> ascending =
+                Comparator.<Row>comparingDouble(row -> row.number(field))
+                        .thenComparing(row -> row.text(field))
+                        .thenComparing(row -> row.flag(field));
+        return (sort(in).startsWith("-") ? ascending.reversed() : ascending)
+                .thenComparing(row -> row.text(KEY));
+    }
+}

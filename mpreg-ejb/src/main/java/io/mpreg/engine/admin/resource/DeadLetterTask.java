@@ -1,0 +1,155 @@
+package io.mpreg.engine.admin.resource;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.engine.admin.inquiry.AuditLog;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.DeadLetterJob;
+import io.mpreg.wire.Fields;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A redrive, move or removal of dead letters, with its progress. Thread-safe. */
+final class DeadLetterTask {
+    private static final Logger LOG = System.getLogger(DeadLetterTask.class.getName());
+
+    private final Caller caller;
+    private final Row subject;
+    private final DeadLetterJob job;
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private volatile boolean cancelled;
+    private volatile @Nullable MpregException crash;
+
+    /** Selects the dead letters, which checks the caller's permissions. */
+    DeadLetterTask(Inquiry in, String action, String id, Instant now) {
+        caller = in.caller();
+        subject =
+                new Row()
+                        .with("task", id)
+                        .with("node", in.nodeId())
+                        .with("action", action)
+                        .withFrom(in.given(), "queue", "target")
+                        .with("user", caller.principal())
+                        .with("startedAt", now);
+        Row filter =
+                in.given().get("filter") instanceof String part
+                        ? new Row().with("reason", part)
+                        : in.given().row("filter");
+        RedriveSpec spec = spec(in.given(), Fields.of(filter));
+        // An empty list of ids selects nothing, while an absent one selects all.
+        boolean none = filter.containsKey("messageIds") && spec.messageIds().isEmpty();
+        Predicate<DeadLetterCause> causes =
+                one ->
+                        !none
+                                && (!filter.containsKey("cause")
+                                        || filter.text("cause")
+                                                .equals(
+                                                        MessageResource.cause(
+                                                                one.reason(), one.lastError())));
+        job =
+                action.equals("discard")
+                        ? in.queues().discard(in.text("queue"), spec, causes)
+                        : in.queues().redrive(in.text("queue"), spec, causes);
+    }
+
+    private static RedriveSpec spec(Row given, Fields filter) {
+        if (!filter.texts("messageIds").stream().allMatch(Ulid::isValid)) {
+            throw MpregRequestException.field("filter.messageIds", "each must be a ULID");
+        }
+        boolean paced = given.containsKey("perSecond");
+        if (paced && given.number("perSecond") <= 0) {
+            throw MpregRequestException.field(
+                    "perSecond", "it must be more than 0; leave it out for no limit");
+        }
+        return new RedriveSpec(
+                filter.texts("messageIds").stream().map(Ulid::parse).toList(),
+                Fields.of(given).optionalText("target"),
+                filter.optionalText("reason"),
+                filter.optionalText("topic"),
+                filter.object("headers").texts(),
+                paced ? OptionalDouble.of(given.number("perSecond")) : OptionalDouble.empty());
+    }
+
+    /** Starts the work; the result completes at its end, and never fails. */
+    CompletableFuture<Boolean> start(Executor workers) {
+        var unused =
+                CompletableFuture.completedFuture(job)
+                        .thenComposeAsync(DeadLetterJob::begin, workers)
+                        .whenComplete((count, failure) -> end(failure));
+        return ended.copy();
+    }
+
+    private void end(@Nullable Throwable failure) {
+        if (failure != null && job.failure().isEmpty()) {
+            LOG.log(
+                    Level.ERROR,
+                    "MPREG-1500: task " + subject.text("task") + " failed",
+                    LogText.of(failure));
+            crash = MpregException.of(ErrorCode.INTERNAL, "the task failed; see the node's log");
+        }
+        AuditLog.write(
+                caller,
+                subject.text("action"),
+                new Row().withFrom(subject, "task", "queue", "target"),
+                "ended after " + job.done() + " of " + job.total() + " dead letters");
+        ended.complete(true);
+    }
+
+    Optional<MpregException> failure() {
+        return Optional.ofNullable(crash).or(job::failure);
+    }
+
+    boolean isRunning() {
+        return !cancelled && !ended.isDone();
+    }
+
+    boolean isVisibleTo(Permissions reader) {
+        return reader.seesQueue(subject.text("queue"))
+                && (reader.oversees() || reader.owns(caller.owner()));
+    }
+
+    void cancel(Permissions by) {
+        String queue = subject.text("queue");
+        by.authorizeOwned(Action.ADMINISTER, queue, caller.owner(), by.usesQueue(queue));
+        if (isRunning()) {
+            cancelled = true;
+            job.cancel();
+        }
+    }
+
+    Row row() {
+        Row row = new Row();
+        row.putAll(subject);
+        return row.with("state", state())
+                .with("total", job.total())
+                .with("done", job.done())
+                .with("error", failure().map(RestResponse::describe));
+    }
+
+    private String state() {
+        if (isRunning()) {
+            return "RUNNING";
+        }
+        if (cancelled) {
+            return "CANCELLED";
+        }
+        return failure().isPresent() ? "FAILED" : "DONE";
+    }
+}

@@ -1,0 +1,147 @@
+package io.mpreg.engine.admin.resource;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.monitor.ClusterAnswer;
+import io.mpreg.api.monitor.EventQuery;
+import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.monitor.SystemPair;
+import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.admin.inquiry.Handlers;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.Paging;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.DurationText;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.InstantText;
+import io.mpreg.wire.monitor.MonitorForms;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The monitor's alerts, timelines, searches and pairs of systems. The monitor asks the other
+ * members itself.
+ */
+final class EventResource {
+    private final Handlers handlers;
+    private final Clock clock;
+
+    EventResource(Handlers handlers, Clock clock) {
+        this.handlers = handlers;
+        this.clock = clock;
+    }
+
+    void register() {
+        handlers.add("listAlerts", EventResource::alerts)
+                .add("getTimeline", EventResource::timeline)
+                .add("searchEvents", this::search)
+                .add("listPairs", EventResource::pairs);
+    }
+
+    private static Row alerts(Inquiry in) {
+        ClusterAnswer<Alert> all = in.client().monitor().alerts();
+        return Paging.by("severity", "subject", "id", "node")
+                .searching("alert", "severity", "message")
+                .page(in, all.items().stream().map(EventResource::alert), all.unanswered());
+    }
+
+    private static Row alert(Alert alert) {
+        return new Row()
+                .with("alert", alert.type())
+                .with("severity", alert.severity())
+                .withFrom(
+                        Row.of(MonitorForms.of(alert)),
+                        "id",
+                        "subjectKind",
+                        "subject",
+                        "message",
+                        "node",
+                        "since",
+                        "value",
+                        "threshold");
+    }
+
+    private static Row timeline(Inquiry in) {
+        ClusterAnswer<MonitorEvent> all =
+                in.client().monitor().timeline(TimelineKey.MESSAGE, in.text("id").strip());
+        return Paging.by("position", "type")
+                .searching("topic", "node", "details")
+                .large()
+                .page(
+                        in,
+                        IntStream.range(0, all.items().size())
+                                .mapToObj(
+                                        i ->
+                                                Row.of(MonitorForms.of(all.items().get(i)))
+                                                        .with("position", i)),
+                        all.unanswered());
+    }
+
+    private Row search(Inquiry in) {
+        Fields given = new Fields(in.given(), Fields.Source.CLIENT);
+        var page =
+                in.client()
+                        .monitor()
+                        .search(
+                                new EventQuery(
+                                        given.choice("system", MpregSystem.class),
+                                        given.optionalText("type"),
+                                        given.optionalText("topic"),
+                                        given.has("failed")
+                                                ? Optional.of(!given.flag("failed"))
+                                                : Optional.empty(),
+                                        given.optionalText("node"),
+                                        given.optionalText("since")
+                                                .map(text -> time("since", text)),
+                                        given.optionalText("until")
+                                                .map(text -> time("until", text)),
+                                        Paging.limit(in, Paging.SIZE),
+                                        given.optionalText("cursor")));
+        return new Row()
+                .with("items", page.events().stream().map(MonitorForms::of).toList())
+                .with("cursor", page.cursor())
+                .with("unanswered", page.unanswered());
+    }
+
+    private Instant time(String name, String given) {
+        String text = given.strip();
+        try {
+            if (text.matches("\\d{1,15}")) {
+                return InstantText.ofMillis(Long.parseLong(text));
+            }
+            // An unencoded plus of an offset arrives as a blank.
+            return DurationText.parse(text)
+                    .map(clock.instant()::minus)
+                    .orElseGet(() -> InstantText.parse(text.replace(' ', '+')));
+        } catch (DateTimeException e) {
+            throw MpregRequestException.field(
+                    name,
+                    "it must be a time such as 2026-01-31T08:30Z, milliseconds since 1970, or an age such as 15m");
+        }
+    }
+
+    private static Row pairs(Inquiry in) {
+        ClusterAnswer<SystemPair> all = in.client().monitor().pairs();
+        return Paging.by("source", "source", "target")
+                .searching("target")
+                .page(in, all.items().stream().map(EventResource::pair), all.unanswered());
+    }
+
+    private static Row pair(SystemPair pair) {
+        return new Row()
+                .with("source", pair.from())
+                .with("target", pair.to())
+                .withFrom(
+                        Row.of(MonitorForms.of(pair)),
+                        "count",
+                        "perSecond",
+                        "errorRate",
+                        "p50Ms",
+                        "p95Ms",
+                        "p99Ms");
+    }
+}

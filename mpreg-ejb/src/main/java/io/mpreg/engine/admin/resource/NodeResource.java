@@ -1,0 +1,250 @@
+package io.mpreg.engine.admin.resource;
+
+import io.mpreg.engine.admin.inquiry.Handlers;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MetricHistory;
+import io.mpreg.engine.admin.inquiry.Paging;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSnapshot;
+import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.session.spi.OperationActions;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.monitor.MonitorForms;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The cluster as a whole: overview, health, members, configuration, and the caller's rights. */
+final class NodeResource {
+    private static final Paging NODES = Paging.by("node", "node").searching("state", "version");
+    private static final Paging SETTINGS = Paging.by("key", "key").searching("source").large();
+
+    private final Handlers handlers;
+    private final MetricHistory history;
+    private final Clock clock;
+    private final Path data;
+    private final List<EffectiveSetting> configuration;
+    private final long started;
+
+    NodeResource(
+            Handlers handlers,
+            MetricHistory history,
+            Clock clock,
+            Path data,
+            List<EffectiveSetting> configuration) {
+        this.handlers = handlers;
+        this.history = history;
+        this.clock = clock;
+        this.data = data;
+        this.configuration = configuration;
+        this.started = clock.nanos();
+    }
+
+    void register() {
+        handlers.add("getMe", this::me)
+                .add("getOverview", this::overview)
+                .add("overview.part", this::ownOverview)
+                .add("getHealth", this::health)
+                .add("health.part", NodeResource::ownHealth)
+                .add("listNodes", this::nodes)
+                .add("nodes.part", this::ownFigures)
+                .addAt("listSettings", in -> in.text("node"), this::settings);
+    }
+
+    private Row me(Inquiry in) {
+        Set<String> may = new TreeSet<>();
+        Permissions rights = in.permissions();
+        Map<String, Action> operations = new HashMap<>(OperationActions.all());
+        operations.putAll(
+                Map.of(
+                        Permissions.OTHERS,
+                        Action.MONITOR,
+                        "transaction.commit",
+                        Action.TRANSPORT,
+                        "transaction.rollback",
+                        Action.TRANSPORT));
+        operations.forEach(
+                (op, action) -> {
+                    boolean byOperation = action == Action.MONITOR || action == Action.TRANSPORT;
+                    if (byOperation && rights.allows(action, op)) {
+                        may.add(op);
+                    } else if (!byOperation && !in.text("name").isEmpty()) {
+                        may.addAll(in.may(in.text("name"), action));
+                    }
+                });
+        return new Row()
+                .withFrom(in.run("hello", new Row()), "user", "roles", "node", "cluster", "version")
+                .with("secured", rights.settings().secured())
+                .with("time", clock.instant())
+                .with("may", List.copyOf(may));
+    }
+
+    private Row overview(Inquiry in) {
+        Handlers.Gathered all = handlers.gather("overview.part", in);
+        Function<String, List<Row>> parts =
+                name -> all.byNode().values().stream().map(part -> part.row(name)).toList();
+        long regions =
+                all.byNode().values().stream()
+                        .flatMap(part -> part.list("regions").stream())
+                        .distinct()
+                        .count();
+        return new Row()
+                .with("cluster", in.node().info().cluster())
+                .with("totals", Row.sum(parts.apply("totals")).with("regions", regions))
+                .with("rates", Row.sum(parts.apply("rates")))
+                .with("curves", MetricHistory.sum(parts.apply("curves")))
+                .with("unanswered", all.unanswered());
+    }
+
+    private Row ownOverview(Inquiry in) {
+        in.authorizeMonitor("monitor.metrics");
+        MetricHistory.Rates rates = history.rates();
+        MetricSnapshot now = rates.values();
+        Collection<QueueGauges> queues = in.node().queues().gauges().values();
+        Row totals =
+                usage(now)
+                        .with("queues", queues.size())
+                        .with(
+                                "oldestMs",
+                                queues.stream().mapToLong(QueueGauges::oldestMs).max().orElse(0))
+                        .with("consumers", now.sum(Metric.QUEUE_CONSUMERS))
+                        .with("subscriptions", now.sum(Metric.TOPIC_SUBSCRIPTIONS))
+                        .with("cacheEntries", now.sum(Metric.CACHE_ENTRIES))
+                        .with("cacheBytes", now.sum(Metric.CACHE_BYTES))
+                        .with("undecided", now.sum(Metric.TRANSACTIONS_UNDECIDED))
+                        .with(
+                                "callP99Ms",
+                                in.node()
+                                        .monitor()
+                                        .client()
+                                        .metrics()
+                                        .getOrDefault("rpc.p99Ms", 0));
+        for (String state : List.of("ready", "unacknowledged", "delayed", "dead")) {
+            totals.with(state, now.sum(Metric.QUEUE_MESSAGES, "state", state));
+        }
+        return new Row()
+                .with("totals", totals)
+                .with("regions", List.copyOf(in.node().cache().regions()))
+                .with("rates", rates.ofNode())
+                .with("curves", history.nodeCurves());
+    }
+
+    private static Row usage(MetricSnapshot now) {
+        return new Row()
+                .with("connections", (long) now.sum(Metric.CONNECTIONS, "kind", "client"))
+                .with("memoryBytes", (long) now.sum(Metric.MEMORY_BYTES))
+                .with("memoryLimitBytes", (long) now.sum(Metric.MEMORY_LIMIT_BYTES));
+    }
+
+    private Row health(Inquiry in) {
+        Handlers.Gathered all = handlers.gather("health.part", in);
+        List<String> reasons = new ArrayList<>();
+        Set<String> states = new HashSet<>();
+        all.byNode()
+                .forEach(
+                        (node, health) -> {
+                            states.add(health.text("status"));
+                            health.list("reasons")
+                                    .forEach(reason -> reasons.add(node + ": " + reason));
+                        });
+        for (String node : all.unanswered()) {
+            states.add("DEGRADED");
+            reasons.add(node + ": it does not answer");
+        }
+        return new Row()
+                .with(
+                        "status",
+                        Stream.of("CRITICAL", "DEGRADED")
+                                .filter(states::contains)
+                                .findFirst()
+                                .orElse("HEALTHY"))
+                .with("reasons", reasons)
+                .with("nodes", List.copyOf(all.byNode().values()))
+                .with("unanswered", all.unanswered());
+    }
+
+    private static Row ownHealth(Inquiry in) {
+        return new Row()
+                .with("node", in.nodeId())
+                .withFrom(
+                        Row.of(MonitorForms.of(in.client().monitor().health())),
+                        "status",
+                        "score",
+                        "reasons",
+                        "systems");
+    }
+
+    private Row nodes(Inquiry in) {
+        List<Row> members = in.run("cluster.members", new Row()).rows("members");
+        Handlers.Gathered all = handlers.gather("nodes.part", in);
+        return NODES.page(
+                in,
+                members.stream()
+                        .map(
+                                member -> {
+                                    Row row =
+                                            new Row()
+                                                    .withFrom(
+                                                            member, "node", "cluster", "self",
+                                                            "state", "version", "url")
+                                                    .with(
+                                                            "clockOffsetMs",
+                                                            member.get("clockOffset"));
+                                    row.putAll(
+                                            all.byNode()
+                                                    .getOrDefault(
+                                                            member.text("node"),
+                                                            new Row().with("state", "SILENT")));
+                                    return row;
+                                }),
+                all.unanswered());
+    }
+
+    private Row ownFigures(Inquiry in) {
+        Row row = new Row();
+        if (in.permissions().allows(Action.MONITOR, "monitor.health")) {
+            row.withFrom(ownHealth(in), "status", "reasons");
+        }
+        if (in.permissions().allows(Action.MONITOR, "monitor.metrics")) {
+            MetricHistory.Rates rates = history.rates();
+            row.putAll(usage(rates.values()));
+            row.with("uptimeMs", TimeUnit.NANOSECONDS.toMillis(clock.nanos() - started))
+                    .with("diskFreeBytes", data.toFile().getUsableSpace())
+                    .with(
+                            "messagesPerSecond",
+                            Stream.of("published", "sent", "calls")
+                                    .mapToDouble(rates.ofNode()::number)
+                                    .sum());
+        }
+        return row;
+    }
+
+    /* The configuration includes the rules, so it needs the same permission. */
+    private Row settings(Inquiry in) {
+        in.authorizeMonitor("security.rules");
+        return SETTINGS.page(
+                in,
+                configuration.stream()
+                        .map(
+                                setting ->
+                                        new Row()
+                                                .with("key", setting.key())
+                                                .with("value", setting.value())
+                                                .with("default", setting.fallback())
+                                                .with("source", setting.source())),
+                List.of());
+    }
+}

@@ -1,0 +1,217 @@
+package io.mpreg.engine.admin.resource;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.admin.inquiry.Handlers;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MetricHistory;
+import io.mpreg.engine.admin.inquiry.Paging;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.queue.QueueAdministration;
+import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.name.NameGrammar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Queues and their settings. A request about one queue runs at its owner or leader. */
+final class QueueResource {
+    private static final int MAX_APPLICATIONS = 5;
+
+    private final Handlers handlers;
+    private final MetricHistory history;
+
+    /** Makes the comparison of an ETag and the change one step. */
+    private final Object changing = new Object();
+
+    QueueResource(Handlers handlers, MetricHistory history) {
+        this.handlers = handlers;
+        this.history = history;
+    }
+
+    void register() {
+        handlers.addList("queues", Paging.by("queue", "queue", "node"), this::own)
+                .add("listQueues", this::list)
+                .addAt("queue", QueueResource::holder, this::detail)
+                .add("getQueue", in -> named(in, handlers.run("queue", in)))
+                .add("putQueue", this::put)
+                .addAt("queue.change", QueueResource::holder, this::configure)
+                .add("configureQueue", in -> named(in, handlers.run("queue.change", in)))
+                .addAt("deleteQueue", QueueResource::holder, this::delete)
+                .add("pauseQueue", in -> in.run("queue.pause").with("paused", true))
+                .add("resumeQueue", in -> in.run("queue.resume").with("paused", false));
+    }
+
+    /** Returns the member that has the inquiry's queue, which the caller must be allowed to see. */
+    static String holder(Inquiry in) {
+        String name = in.text("queue");
+        NameGrammar.checkQueue(name);
+        return in.client()
+                .queues()
+                .info(name)
+                .orElseThrow(() -> MpregRequestException.notFound("queue", name))
+                .leader()
+                .orElse(in.nodeId());
+    }
+
+    private Row list(Inquiry in) {
+        Row page = handlers.run("queues", in);
+        nameApplications(in, page.rows("items"));
+        return page;
+    }
+
+    private Row named(Inquiry in, Row queue) {
+        nameApplications(in, List.of(queue));
+        return queue;
+    }
+
+    /* An owner knows a remote consumer by its address; the name is at the node of its connection. */
+    private void nameApplications(Inquiry in, List<Row> queues) {
+        Map<String, Row> clients =
+                ConsumerResource.connections(
+                        handlers,
+                        in,
+                        queues.stream()
+                                .flatMap(
+                                        queue ->
+                                                queue.list("applications").stream()
+                                                        .map(String::valueOf)));
+        for (Row queue : queues) {
+            queue.with(
+                    "applications",
+                    queue.list("applications").stream()
+                            .map(client -> ConsumerResource.application((String) client, clients))
+                            .filter(name -> !name.isEmpty())
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    private Stream<Row> own(Inquiry in) {
+        in.authorizeMonitor("queue.list");
+        QueueAdministration queues = in.queues();
+        return in.node().queues().gauges().entrySet().stream()
+                .filter(queue -> in.permissions().seesQueue(queue.getKey()))
+                .filter(queue -> !in.given().flag("dead") || queue.getValue().dead() > 0)
+                .map(queue -> row(in, queues, queue.getKey(), queue.getValue()));
+    }
+
+    private Row row(Inquiry in, QueueAdministration queues, String name, QueueGauges gauges) {
+        Row row =
+                new Row()
+                        .with("queue", name)
+                        .with("node", in.nodeId())
+                        .with("paused", gauges.paused())
+                        .with("ready", gauges.ready())
+                        .with("unacknowledged", gauges.unacknowledged())
+                        .with("delayed", gauges.delayed())
+                        .with("dead", gauges.dead())
+                        .with("oldestMs", gauges.oldestMs())
+                        .with("consumers", gauges.consumers())
+                        .with(
+                                "applications",
+                                queues.consumers(name).stream()
+                                        .map(consumer -> consumer.caller().application())
+                                        .distinct()
+                                        .limit(MAX_APPLICATIONS)
+                                        .toList())
+                        .with("sent", gauges.counts().sent())
+                        .with("acknowledged", gauges.counts().acknowledged())
+                        .with("sentPerSecond", gauges.counts().sentPerSecond())
+                        .with("acknowledgedPerSecond", gauges.counts().acknowledgedPerSecond())
+                        .with("may", may(in, name, queues.maker(name)));
+        return in.given().flag("curves")
+                ? row.with("curve", history.queueCurves(name).row("series").list("ready"))
+                : row;
+    }
+
+    private static List<String> may(Inquiry in, String name, String maker) {
+        List<String> may = new ArrayList<>();
+        if (in.permissions().reads(Action.BROWSE, name)) {
+            may.add(Action.BROWSE.word());
+        }
+        if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
+            may.addAll(in.may(name, Action.SEND, Action.CONSUME));
+            if (in.mayAsOwner(Action.ADMINISTER, name, maker, in.permissions().usesQueue(name))) {
+                may.add(Action.ADMINISTER.word());
+            }
+        }
+        return may;
+    }
+
+    private Row detail(Inquiry in) {
+        String name = in.text("queue");
+        Row info = in.run("queue.info");
+        QueueAdministration queues = in.queues();
+        return row(in, queues, name, queues.gauges(name))
+                .with("settings", info.row("config"))
+                .with("etag", etag(info))
+                .with("bindings", queues.patterns(name))
+                .with(
+                        "replicas",
+                        info.list("replicas").isEmpty()
+                                ? List.of(in.nodeId())
+                                : info.list("replicas"))
+                .with("workP99Ms", info.row("stats").row("processing").number("p99"))
+                .with("curves", history.queueCurves(name));
+    }
+
+    private static String etag(Row info) {
+        return "\"" + UUID.nameUUIDFromBytes(Json.write(info.row("config"))) + "\"";
+    }
+
+    private Row put(Inquiry in) {
+        if (in.text("If-Match").isEmpty()) {
+            if (in.run("queue.create").flag("created")) {
+                return handlers.run("getQueue", in).with("created", true);
+            }
+        } else if (in.client().queues().info(in.text("queue")).isEmpty()) {
+            throw unmet(in, "does not exist");
+        }
+        return handlers.run("configureQueue", in);
+    }
+
+    private Row configure(Inquiry in) {
+        synchronized (changing) {
+            checkConditions(in);
+            in.run("queue.configure");
+            return detail(in);
+        }
+    }
+
+    private Row delete(Inquiry in) {
+        synchronized (changing) {
+            checkConditions(in);
+            return in.run("queue.delete");
+        }
+    }
+
+    private static void checkConditions(Inquiry in) {
+        String etag = etag(in.run("queue.info"));
+        if (!in.text("If-Match").isEmpty() && !lists(in.text("If-Match"), etag)) {
+            throw unmet(in, "has other settings than those of If-Match; read it again");
+        }
+        if (lists(in.text("If-None-Match"), etag)) {
+            throw unmet(in, "exists, which If-None-Match forbids");
+        }
+    }
+
+    /* Shells drop the quotes of a tag, and compressing proxies mark it as weak. */
+    private static boolean lists(String header, String etag) {
+        return header.strip().equals("*") || header.contains(etag.replace("\"", ""));
+    }
+
+    private static MpregException unmet(Inquiry in, String reason) {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "queue '" + in.text("queue") + "' " + reason,
+                Map.of(RestResponse.STATUS_DETAIL, 412));
+    }
+}

@@ -1,0 +1,120 @@
+package io.mpreg.engine.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.wire.Fields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RestAccessTest extends RestFixture {
+    @BeforeEach
+    void securedNode() {
+        keys.put("mpreg.transport.secured", "true");
+        keys.put("mpreg.security.rule.payroll", "deny all on payroll to user:vera");
+        start("a");
+    }
+
+    @Test
+    void aViewerChangesNothingAndIsOfferedNothing() {
+        kill("q", "x");
+        caller = VIEWER;
+        for (String line :
+                List.of(
+                        "PUT /queues/new",
+                        "PATCH /queues/q",
+                        "DELETE /queues/q",
+                        "POST /queues/q/pause",
+                        "DELETE /queues/q/messages",
+                        "POST /queues/q/messages {'payload':1}",
+                        "POST /queues/q/dead-letters/discard",
+                        "POST /queues/q/dead-letters/redrive",
+                        "POST /topics/t/messages {'payload':1}",
+                        "POST /regions/r/invalidate {'key':'k'}",
+                        "DELETE /sessions/s",
+                        "POST /breakers/s/open",
+                        "POST /breakers/link:x/open",
+                        "POST /replicas/rebalance")) {
+            send(403, line);
+        }
+        assertThat(get("/queues/q")).containsEntry("may", List.of("browse"));
+        assertThat(Fields.of(get("/me?name=t")).texts("may"))
+                .contains("session.list", "subscribe")
+                .doesNotContain("session.end", "publish");
+    }
+
+    @Test
+    void aClientSeesNothingOfOtherUsers() {
+        caller = CLIENT;
+        for (String path :
+                List.of(
+                        "/sessions",
+                        "/breakers",
+                        "/subscriptions",
+                        "/drops",
+                        "/nodes/a/configuration")) {
+            send(403, "GET " + path);
+        }
+    }
+
+    @Test
+    void aRuleHidesANameFromListsAndMetrics() {
+        kill("payroll", "x");
+        nodes.client("a").cache("payroll").put("k", 1);
+        assertThat(scrape().toString()).contains("payroll");
+        caller = VIEWER;
+        assertThat(List.of(scrape(), get("/queues"), get("/regions"), get("/overview")).toString())
+                .doesNotContain("payroll");
+        for (String path :
+                List.of("", "/messages", "/dead-letters", "/dead-letters/causes", "/consumers")) {
+            send(403, "GET /queues/payroll" + path);
+        }
+        send(403, "GET /regions/payroll/entries/k");
+        assertThat(doors.get("a").scrape(user("page", "mpreg-public-page")).status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void theConfigurationHasSourcesAndNoSecrets() {
+        assertThat(only("/nodes/a/configuration?filter=transport.secured"))
+                .containsAllEntriesOf(
+                        Map.of("value", "true", "default", "false", "source", "test"));
+        assertThat(only("/nodes/a/configuration?filter=monitor.interval"))
+                .containsEntry("value", "5s")
+                .containsEntry("source", "default");
+        assertThat(new EffectiveSetting("mpreg.x.password", "abc", "", "").value())
+                .isEqualTo("********");
+        assertThat(
+                        new EffectiveSetting("url", "ws://ann:p@ss@localhost/?token=abc", "", "")
+                                .value())
+                .isEqualTo("ws://********@localhost/?token=********");
+    }
+
+    @Test
+    void changesAndRefusalsAreAuditedWithoutPayloads() {
+        List<String> lines = new ArrayList<>();
+        var log = Logger.getLogger("io.mpreg.audit");
+        log.setLevel(Level.INFO);
+        log.setFilter(line -> !lines.add(new SimpleFormatter().formatMessage(line)));
+        try {
+            send(200, "POST /queues/q/messages {'payload':'salary'}");
+            get("/queues");
+            caller = VIEWER;
+            send(403, "DELETE /queues/q");
+        } finally {
+            log.setFilter(null);
+            log.setLevel(null);
+        }
+        assertThat(lines).hasSize(2);
+        assertThat(lines.get(0))
+                .contains("user 'olga'", "sendMessage queue='q': ok")
+                .doesNotContain("salary");
+        assertThat(lines.get(1)).contains("user 'vera'", "deleteQueue", "MPREG-1403");
+    }
+}

@@ -1,0 +1,131 @@
+package io.mpreg.engine.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.admin.inquiry.Row;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RestClusterTest extends RestFixture {
+    @BeforeEach
+    void threeNodes() {
+        start("a", "b", "c");
+    }
+
+    @Test
+    void everyOperationOfTheDocumentHasAHandler() {
+        get("/openapi.json")
+                .row("paths")
+                .forEach(
+                        (path, methods) ->
+                                Row.of(methods)
+                                        .keySet()
+                                        .forEach(
+                                                method -> {
+                                                    Row answer =
+                                                            send(
+                                                                    method.toUpperCase(Locale.ROOT)
+                                                                            + " "
+                                                                            + path.replaceAll(
+                                                                                    "\\{\\w+}",
+                                                                                    "b"));
+                                                    assertThat(last.status())
+                                                            .as("%s %s: %s", method, path, answer)
+                                                            .isIn(200, 201, 400, 404, 409);
+                                                }));
+    }
+
+    @Test
+    void aListCoversAllMembersAndNamesASilentOne() {
+        for (String node : List.of("c", "b", "a")) {
+            at = node;
+            send(200, "POST /queues/on-" + node + "/messages {'payload':1}");
+        }
+        assertThat(column("/queues?limit=2", "queue")).containsExactly("on-a", "on-b", "on-c");
+        assertThat(get("/overview").row("totals")).containsEntry("ready", 3L);
+        // Like a member of the previous version, it has no handler for inquiries.
+        nodes.start("d");
+        assertThat(get("/queues")).containsEntry("unanswered", List.of("d"));
+        assertThat(column("/nodes", "state")).containsExactly("ALIVE", "ALIVE", "ALIVE", "SILENT");
+        assertThat(get("/health").list("reasons").toString()).contains("d: it does not answer");
+        send(503, "GET /calls/x");
+    }
+
+    @Test
+    void aGraphOfAnotherMemberIsShownWhileItRunsAndAfterwards() {
+        connect(
+                "b",
+                "'op':'rpc.register','function':'slow'",
+                "'op':'rpc.call','requestId':'r','commands':[{'name':'x','function':'mpreg.echo','args':[1]},{'name':'y','function':'slow','args':[{'$ref':'x'}]},{'name':'z','function':'mpreg.echo','args':[{'$ref':'y'}]}]");
+        assertThat(only("/calls"))
+                .containsEntry("node", "b")
+                .containsEntry("may", List.of("cancel"));
+        assertThat(get("/calls/r").rows("commands"))
+                .extracting(row -> row.text("state") + row.list("dependsOn"))
+                .containsExactly("SUCCEEDED[]", "RUNNING[x]", "WAITING[y]");
+        assertThat(only("/functions?filter=slow"))
+                .containsEntry("running", 1L)
+                .containsEntry("nodes", List.of("b"));
+        caller = CLIENT;
+        send(404, "GET /calls/r");
+        send(403, "DELETE /calls/r");
+        caller = OPERATOR;
+        send(200, "DELETE /calls/r");
+        assertThat(column("/calls", "id")).isEmpty();
+        assertThat(only("/calls?finished=true")).containsEntry("state", "CANCELLED");
+    }
+
+    @Test
+    void aSessionOfAnotherMemberIsSuspendedAndEnded() {
+        List<String> frames = connect("b");
+        String id = only("/sessions").text("session");
+        send(200, "POST /breakers/" + id + "/open");
+        assertThat(only("/breakers")).containsEntry("state", "OPEN");
+        send(200, "POST /breakers/" + id + "/reset");
+        assertThat(only("/breakers")).containsEntry("state", "CLOSED");
+        send(200, "DELETE /sessions/" + id + "?reason=upgrade");
+        assertThat(frames).last().asString().contains("upgrade");
+    }
+
+    @Test
+    void aPublicationIsFollowedToAnotherMember() {
+        connect("b", "'op':'subscribe','subscription':'s','patterns':['orders.#']");
+        String id = send(200, "POST /topics/orders.eu/messages {'payload':1}").text("messageId");
+        pass(100);
+        assertThat(only("/subscriptions"))
+                .containsEntry("node", "b")
+                .containsEntry("patterns", List.of("orders.#"));
+        assertThat(get("/topics/orders.eu/receivers").rows("receivers")).hasSize(1);
+        assertThat(column("/timeline?limit=1&id=" + id, "type"))
+                .containsSubsequence("message.published", "message.delivered");
+        assertThat(
+                        column(
+                                "/events?topic=orders.*&system=pubsub&failed=false&since=5m&limit=1",
+                                "node"))
+                .contains("a", "b");
+        assertThat(column("/events?until=1000000000000", "node")).isEmpty();
+    }
+
+    @Test
+    void anUndecidedTransactionOfAnotherMemberIsCommitted() {
+        String id = "01MA7S850VFQV75EVNG7A9ZKW5";
+        connect(
+                "b",
+                "'op':'transaction.prepare','transaction':'"
+                        + id
+                        + "','operations':[{'operation':'"
+                        + id
+                        + "','kind':'SEND','target':'q','payload':1}]");
+        send(200, "DELETE /sessions/" + only("/sessions").text("session"));
+        pass(100);
+        assertThat(only("/transactions")).containsEntry("node", "b");
+        caller = VIEWER;
+        send(403, "POST /transactions/" + id + "/commit");
+        caller = OPERATOR;
+        send(200, "POST /transactions/" + id + "/commit");
+        pass(100);
+        assertThat(only("/queues?filter=q")).containsEntry("ready", 1L);
+    }
+}

@@ -1,0 +1,228 @@
+package io.mpreg.engine.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.admin.inquiry.Row;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RestQueuesTest extends RestFixture {
+    @BeforeEach
+    void oneNode() {
+        start("a");
+    }
+
+    @Test
+    void aChangeWithAStaleETagIsRefused() {
+        send(201, "PUT /queues/eu%2Fm+%C3%BC {'maxDepth':5}");
+        conditions = Map.of("If-Match", last.headers().get("ETag"));
+        Row changed = send(200, "PATCH /queues/eu%2Fm+%C3%BC {'maxRetries':9}");
+        assertThat(changed).containsEntry("queue", "eu/m+ü");
+        assertThat(changed.row("settings"))
+                .containsEntry("maxDepth", 5L)
+                .containsEntry("maxRetries", 9L);
+        send(412, "PUT /queues/eu%2Fm+%C3%BC {'maxRetries':1}");
+        send(412, "DELETE /queues/eu%2Fm+%C3%BC");
+        send(412, "PUT /queues/other");
+        conditions = Map.of("If-None-Match", "*");
+        send(412, "PUT /queues/eu%2Fm+%C3%BC");
+        conditions = Map.of("If-Match", changed.text("etag"));
+        send(200, "DELETE /queues/eu%2Fm+%C3%BC");
+        assertThat(column("/queues", "queue")).isEmpty();
+    }
+
+    @Test
+    void theServerFiltersSortsAndPages() {
+        for (String queue : List.of("mail", "orders.eu", "orders.us", "orders.us", "tax")) {
+            send(200, "POST /queues/" + queue + "/messages {'payload':1}");
+        }
+        assertThat(column("/queues?limit=1&sort=-ready", "queue"))
+                .containsExactly("orders.us", "mail", "orders.eu", "tax");
+        assertThat(column("/queues?limit=1&filter=ORD*.u&sort=name", "queue"))
+                .containsExactly("orders.us");
+        Row first = get("/queues?limit=2");
+        assertThat(first).containsEntry("total", 4L);
+        send(200, "DELETE /queues/mail");
+        assertThat(get("/queues?cursor=" + first.text("cursor")).rows("items"))
+                .extracting(row -> row.text("queue"))
+                .containsExactly("orders.us", "tax");
+    }
+
+    @Test
+    void aPayloadIsShownOnlyOnRequestAndIsCutBetweenCharacters() {
+        String id =
+                send(200, "POST /queues/q/messages {'payload':'" + "ü".repeat(40_000) + "'}")
+                        .text("messageId");
+        send(200, "POST /queues/q/messages {'payload':{'$bytes':'/w=='},'topic':'scan.new'}");
+        assertThat(column("/queues/q/messages?limit=1", "payload")).containsExactly(null, null);
+        assertThat(only("/queues/q/messages?payload=true&messageId=" + id).row("payload"))
+                .containsEntry("truncated", true)
+                .containsEntry("text", "\"" + "ü".repeat(32_767));
+        assertThat(only("/queues/q/messages?payload&filter=scan.new").row("payload"))
+                .containsEntry("base64", "/w==");
+        assertThat(send(200, "DELETE /queues/q/messages")).containsEntry("purged", 2L);
+    }
+
+    @Test
+    void deadLettersAreHandledByCause() {
+        kill("q", "no VAT", "no VAT", "no VAT rate", "timeout");
+        send(201, "PUT /queues/parked");
+        assertThat(column("/queues?dead=true", "dead")).containsExactly(4L);
+        assertThat(column("/queues/q/dead-letters/causes", "messages")).containsExactly(2L, 1L, 1L);
+        assertThat(column("/queues/q/dead-letters?limit=1&cause=no+VAT", "cause"))
+                .containsExactly("no VAT", "no VAT");
+        assertThat(send(200, "POST /queues/q/dead-letters/discard {'filter':'VAT','dryRun':true}"))
+                .containsEntry("total", 3L);
+        assertThat(send(200, "POST /queues/q/dead-letters/discard {'filter':{'messageIds':[]}}"))
+                .containsEntry("done", 0L);
+        assertThat(send(200, "POST /queues/q/dead-letters/redrive {'filter':{'cause':'no VAT'}}"))
+                .containsEntry("done", 2L)
+                .containsEntry("state", "DONE");
+        send(200, "POST /queues/q/dead-letters/move {'filter':'rate','target':'parked'}");
+        assertThat(send(200, "POST /queues/q/dead-letters/discard")).containsEntry("done", 1L);
+        assertThat(column("/queues", "ready")).containsExactly(1L, 2L);
+        assertThat(column("/queues/q/dead-letters", "cause")).isEmpty();
+    }
+
+    @Test
+    void aSlowRedriveShowsItsProgressAndCanBeStopped() {
+        kill("q", "x", "x", "x", "x");
+        assertThat(send(202, "POST /queues/q/dead-letters/redrive {'perSecond':0.5}"))
+                .containsEntry("done", 1L)
+                .containsEntry("total", 4L);
+        String task = last.headers().get("Location");
+        pass(2_000);
+        assertThat(get(task)).containsEntry("done", 2L);
+        caller = VIEWER;
+        send(403, "DELETE " + task);
+        caller = CLIENT;
+        send(404, "GET " + task);
+        caller = OPERATOR;
+        send(200, "DELETE " + task);
+        pass(6_000);
+        assertThat(only("/tasks")).containsEntry("state", "CANCELLED");
+        assertThat(get("/queues/q")).containsEntry("dead", 2L).containsEntry("ready", 2L);
+    }
+
+    @Test
+    void aFullTargetFailsTheMoveAndLosesNothing() {
+        kill("q", "x", "x", "x");
+        send(201, "PUT /queues/small {'maxDepth':1}");
+        Row task = send(200, "POST /queues/q/dead-letters/move {'target':'small'}");
+        assertThat(task).containsEntry("state", "FAILED").containsEntry("done", 1L);
+        assertThat(task.row("error")).containsEntry("code", "MPREG-1429");
+        send(429, "POST /queues/q/dead-letters/move {'target':'small'}");
+        assertThat(get("/queues/q")).containsEntry("dead", 2L);
+    }
+
+    @Test
+    void onlyTheLastTasksAreKept() {
+        send(201, "PUT /queues/q");
+        for (int i = 0; i < 52; i++) {
+            send(200, "POST /queues/q/dead-letters/discard");
+        }
+        assertThat(get("/tasks?limit=1")).containsEntry("total", 50L);
+    }
+
+    @Test
+    void aDisconnectedConsumerIsToldAndItsDeliveriesReturn() {
+        send(200, "POST /queues/q/messages {'payload':1}");
+        send(200, "POST /queues/q/pause");
+        List<String> frames =
+                connect(
+                        "a",
+                        "'op':'hello','client':'billing'",
+                        "'op':'queue.consume','queue':'q','consumer':'c','prefetch':4");
+        assertThat(only("/queues"))
+                .containsEntry("ready", 1L)
+                .containsEntry("applications", List.of("billing"));
+        send(200, "POST /queues/q/resume");
+        pass(10);
+        assertThat(only("/queues/q/consumers"))
+                .containsAllEntriesOf(
+                        Map.of(
+                                "application",
+                                "billing",
+                                "address",
+                                "127.0.0.1:4711",
+                                "user",
+                                "ann",
+                                "unacknowledged",
+                                1L,
+                                "prefetch",
+                                4L));
+        caller = CLIENT;
+        assertThat(only("/queues/q/consumers")).containsEntry("address", "");
+        send(403, "DELETE /queues/q/consumers/c");
+        caller = OPERATOR;
+        send(200, "DELETE /queues/q/consumers/c");
+        pass(10);
+        assertThat(frames).last().asString().contains("consumer.ended", "DISCONNECTED");
+        assertThat(get("/queues/q")).containsEntry("ready", 1L).containsEntry("consumers", 0L);
+    }
+
+    @Test
+    void consumersWithTheSameIdAreToldApart() {
+        send(201, "PUT /queues/q");
+        connect("a", "'op':'queue.consume','queue':'q','consumer':'c'");
+        connect("a", "'op':'queue.consume','queue':'q','consumer':'c'");
+        List<Object> both = column("/queues/q/consumers", "consumer");
+        assertThat(both).hasSize(2);
+        both.forEach(key -> send(200, "DELETE /queues/q/consumers/" + key));
+    }
+
+    @Test
+    void badInputIsRefusedByNameAndChangesNothing() {
+        kill("q", "x");
+"""
+limit GET /queues?limit=0
+limit GET /queues?limit=many
+limit GET /queues?limit=1&limit=2
+sort GET /queues?sort=size
+dead GET /queues?dead=perhaps
+cursor GET /queues?cursor=%25
+path GET /queues/50%
+queue GET /queues/a%20b
+id GET /timeline
+since GET /events?since=yesterday
+filter DELETE /queues/q/messages?filter=x
+filtre POST /queues/q/dead-letters/discard {'filtre':'y'}
+filter.cuase POST /queues/q/dead-letters/discard {'filter':{'cuase':'y'}}
+filter.cause POST /queues/q/dead-letters/discard {'filter':{'cause':1}}
+filter.messageIds POST /queues/q/dead-letters/discard {'filter':{'messageIds':['y']}}
+perSecond POST /queues/q/dead-letters/discard {'perSecond':0}
+body POST /queues/q/dead-letters/discard {
+body POST /queues/q/dead-letters/discard []
+target POST /queues/q/dead-letters/move
+maxDepth PATCH /queues/q {'maxDepth':-1}
+"""
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .forEach(
+                        row ->
+                                assertThat(send(400, row[1]).row("details"))
+                                        .containsEntry("field", row[0]));
+        send(404, "GET /nothing");
+        send(405, "GET /queues/q/pause");
+        assertThat(last.headers()).containsEntry("Allow", "POST");
+        assertThat(get("/queues/q/")).containsEntry("dead", 1L);
+    }
+
+    @Test
+    void theNodeKeepsFifteenMinutesOfCurves() {
+        send(200, "POST /queues/q/messages {'payload':1}");
+        assertThat(get("/overview").row("rates").number("sent")).isPositive();
+        pass(Duration.ofMinutes(16).toMillis());
+        assertThat(get("/overview").row("curves").row("series").list("ready"))
+                .hasSize(180)
+                .allMatch(point -> ((Number) point).intValue() == 1);
+        assertThat(only("/queues?curves=true").list("curve")).hasSize(60);
+        assertThat(get("/overview").row("rates").number("sent")).isZero();
+        assertThat(only("/alerts?filter=queue_age")).containsEntry("subject", "q");
+        assertThat(scrape())
+                .anyMatch(line -> line.matches("mpreg_alerts.severity=.warning.. [1-9]"));
+    }
+}
