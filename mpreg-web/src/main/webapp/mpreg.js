@@ -32,6 +32,8 @@ const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|c
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
+/** The headers of the running function's invocation. */
+let callHeaders;
 
 /**
  * Runs an action under a correlation id. Requests before its first `await` carry the id, unless they have their own.
@@ -44,14 +46,77 @@ let correlation;
  * @returns {T} the action's result
  */
 export function correlated(correlationId, action) {
+  return scoped(correlationId, undefined, action);
+}
+
+function scoped(correlationId, headers, action) {
   const before = correlation;
+  const headersBefore = callHeaders;
+  callHeaders = headers;
   correlation = correlationId?.length <= MAX_ID_LENGTH ? correlationId : undefined;
   try {
     return action();
   } finally {
     correlation = before;
+    callHeaders = headersBefore;
   }
 }
+
+/* `{name}` takes one segment, `{name+}` several, and `{name%}` any text, which is escaped. */
+function template(text) {
+  const hex = (byte) => `%${byte.toString(16).toUpperCase().padStart(2, "0")}`;
+  const escape = (value) =>
+    value.replace(/[^\p{L}\p{Nd}_\-:/@+=]/gu, (c) => Array.from(new TextEncoder().encode(c), hex).join("")) || "%";
+  return (...values) =>
+    text.replace(/\{(\w+)([%+]?)\}/g, (all, name, form) => {
+      const value = values.shift()?.toString();
+      if (value === undefined) {
+        return form === "+" ? "#" : "*";
+      }
+      if (form === "%") {
+        return escape(value);
+      }
+      if (!(form ? value.split(".") : [value]).every((part) => /^[\p{L}\p{Nd}_\-:/@%+=]+$/u.test(part))) {
+        throw new MpregError("MPREG-1400", `${name}: '${value}' cannot stand in a topic`, { field: name });
+      }
+      return value;
+    });
+}
+
+/** The topics of the node's events: `controlTopics.queueDlq("orders.eu")`. A value that is left out gives a wildcard. */
+export const controlTopics = Object.freeze({
+  rpcCommandStarted: template("mpreg.rpc.command.{command_id%}.started"),
+  rpcCommandProgress: template("mpreg.rpc.command.{command_id%}.progress"),
+  rpcCommandCompleted: template("mpreg.rpc.command.{command_id%}.completed"),
+  rpcCommandFailed: template("mpreg.rpc.command.{command_id%}.failed"),
+  rpcFunctionCompleted: template("mpreg.rpc.function.{function+}.completed"),
+  rpcFunctionFailed: template("mpreg.rpc.function.{function+}.failed"),
+  rpcLevelStarted: template("mpreg.rpc.level.{level}.started"),
+  rpcLevelCompleted: template("mpreg.rpc.level.{level}.completed"),
+  rpcDependencyResolved: template("mpreg.rpc.dependency.{from_cmd%}.{to_cmd%}.resolved"),
+  queueEnqueued: template("mpreg.queue.{queue_name%}.enqueued"),
+  queueProcessing: template("mpreg.queue.{queue_name%}.processing"),
+  queueCompleted: template("mpreg.queue.{queue_name%}.completed"),
+  queueFailed: template("mpreg.queue.{queue_name%}.failed"),
+  queueDlq: template("mpreg.queue.{queue_name%}.dlq"),
+  queueBound: template("mpreg.queue.{queue_name%}.bound"),
+  queueUnbound: template("mpreg.queue.{queue_name%}.unbound"),
+  subscriptionCreated: template("mpreg.pubsub.subscription.{id%}.created"),
+  subscriptionDeleted: template("mpreg.pubsub.subscription.{id%}.deleted"),
+  subscriptionFailed: template("mpreg.pubsub.subscription.{id%}.failed"),
+  cacheInvalidation: template("mpreg.cache.invalidation.{region%}.{key%}"),
+  cacheCoordination: template("mpreg.cache.coordination.{operation}.{region%}"),
+  cacheGossip: template("mpreg.cache.gossip.{node}"),
+  cacheEvents: template("mpreg.cache.events.{region%}.{event}"),
+  cacheAnalytics: template("mpreg.cache.analytics.{metric}.{region%}"),
+  cacheFederationSync: template("mpreg.cache.federation.sync.{source}.{target}"),
+  clusterJoin: template("mpreg.federation.cluster.{cluster_id}.join"),
+  clusterLeave: template("mpreg.federation.cluster.{cluster_id}.leave"),
+  federationForward: template("mpreg.federation.forward.{target_cluster}.#"),
+  gossipMembership: template("mpreg.gossip.membership.{change}.{node}"),
+  monitoringAlert: template("mpreg.monitoring.alert.{severity}.{type}"),
+  securityDenied: template("mpreg.security.denied.{principal%}"),
+});
 
 /**
  * @typedef {object} Options
@@ -102,6 +167,7 @@ export function correlated(correlationId, action) {
  * @property {string} idempotencyKey
  * @property {string} [principal] the authenticated caller
  * @property {string[]} [roles] the caller's roles
+ * @property {Record<string, string>} [headers] the call's context; give it to what you publish after an `await`
  * @property {number} deadlineMs the remaining time on arrival
  * @property {AbortSignal} signal aborted when the caller gives up
  * @property {(percent: number, step?: string) => Promise<any>} progress reports progress
@@ -401,11 +467,13 @@ export class Mpreg {
   // ---- calls
 
   /**
-   * Runs a graph of calls. A value `{$ref: "name.path"}` among arguments stands for the result of another command.
+   * Runs a graph of calls. A value `{$ref: "name.path"}` among arguments stands for the result of another command,
+   * and `{$event: "pattern", field: "path"}` for the payload of the next event on a topic.
    *
    * @param {Array<{name: string, function: string, args?: any[], kwargs?: object, [more: string]: any}>} commands
    * @param {{timeoutMs?: number, requestId?: string, correlationId?: string, intermediate?: boolean, summary?: boolean,
-   *   progress?: boolean, cacheable?: boolean, priority?: string, deadline?: string, delivery?: string}} [options]
+   *   progress?: boolean | {topic?: string, everyMs?: number, metadata?: object}, headers?: Record<string, string>,
+   *   cacheable?: boolean, priority?: string, deadline?: string, delivery?: string}} [options]
    * @returns {Promise<{requestId: string, results: Record<string, any>, outcomes: Record<string, any>, successRate: number}>}
    */
   call(commands, options = {}) {
@@ -737,6 +805,16 @@ export class Mpreg {
     return (await this.request("route.policies")).policies;
   }
 
+  /** @returns {Promise<Record<string, any>>} the counts and times of the node's router */
+  async routeStats() {
+    return (await this.request("route.stats")).stats;
+  }
+
+  /** @returns {Promise<any[]>} the calls, times and usage of each function */
+  async callAnalytics() {
+    return (await this.request("rpc.analytics")).functions;
+  }
+
   // ---- federation
 
   /** @returns {Promise<any>} the links to other clusters, with their statistics and breakers */
@@ -1040,6 +1118,10 @@ export class Mpreg {
   #ask(op, fields, timeoutMs, own, placed) {
     return new Promise((resolve, reject) => {
       const id = (++this.#ids).toString(36);
+      if (callHeaders && /^(publish|queue\.send|queue\.sendVia)$/.test(op)) {
+        const { traceparent, "mpreg.chain": chain } = callHeaders;
+        fields = { ...fields, headers: { traceparent, "mpreg.chain": chain, ...fields.headers } };
+      }
       if (correlation && CORRELATED.test(op)) {
         fields = { ...fields, correlationId: fields.correlationId ?? fields.headers?.correlationId ?? correlation };
       }
@@ -1275,7 +1357,7 @@ export class Mpreg {
         signal: controller.signal,
         progress: (percent, step = "") => this.request("rpc.progress", { invocation: id, percent, step }),
       };
-      const value = await correlated(frame.correlationId, () => provided.handler(invocation));
+      const value = await scoped(frame.correlationId, frame.headers, () => provided.handler(invocation));
       answer({ value: value ?? null });
     } catch (failure) {
       answer({ error: { message: String(failure?.message ?? failure), type: failure?.name ?? "Error" } });

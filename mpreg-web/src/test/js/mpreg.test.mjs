@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, test } from "node:test";
-import { connect, correlated, MpregError, ticket } from "./mpreg.mjs";
+import { connect, controlTopics, correlated, MpregError, ticket } from "./mpreg.mjs";
 
 const tick = () => new Promise((resolve) => setTimeout(resolve, 5));
 
@@ -579,4 +579,21 @@ test("connects with a fresh token when one expires, and reports a refused one", 
   token = "second";
   await mpreg.publish("a");
   assert.match(it.last().url, /ticket=second$/);
+});
+
+test("fills the templates of control topics", () => {
+  assert.equal(controlTopics.queueDlq("orders.eu é€%"), "mpreg.queue.orders%2Eeu%20é%E2%82%AC%25.dlq");
+  assert.equal(controlTopics.cacheEvents(undefined, "put"), "mpreg.cache.events.*.put");
+  assert.equal(controlTopics.rpcFunctionFailed("a.b"), "mpreg.rpc.function.a.b.failed");
+  assert.throws(() => controlTopics.cacheEvents("r", "a.b"), /event/);
+});
+
+test("passes the chain of a call on to the function's publications", async () => {
+  const it = node({ "rpc.register": () => ({ provider: "p" }) });
+  const mpreg = await it.connect();
+  await mpreg.register("f", () => mpreg.publish("inside"));
+  it.last().push({ op: "rpc.invoke", invocation: "i", provider: "p", args: [], headers: { "mpreg.chain": "f", other: "x" } });
+  await mpreg.request("ping");
+  await mpreg.publish("outside");
+  assert.deepEqual(it.of("publish").map((frame) => frame.headers), [{ "mpreg.chain": "f" }, undefined]);
 });

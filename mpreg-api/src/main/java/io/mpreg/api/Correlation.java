@@ -2,6 +2,7 @@ package io.mpreg.api;
 
 import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.spi.TraceScope;
+import io.mpreg.wire.rpc.CallScope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -121,8 +122,10 @@ public final class Correlation {
      * Returns the headers with the thread's correlation id and trace context added, unless they
      * have their own.
      */
-    public static Headers onto(Headers headers) {
+    public static Headers onto(Headers given) {
         Object id = CURRENT.get()[0];
+        Headers headers =
+                id instanceof CallScope call ? CallScope.inherit(call.headers(), given) : given;
         TraceContext trace = TraceScope.current(id);
         return withId(
                 trace == null || headers.values().containsKey(Headers.TRACE_PARENT)

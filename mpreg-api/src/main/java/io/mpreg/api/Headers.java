@@ -35,6 +35,12 @@ public record Headers(Map<String, String> values) {
      */
     public static final String ROLES = "mpreg.roles";
 
+    /**
+     * The header with the functions and topics that led to a message, separated by blanks. The node
+     * reads it to stop circles.
+     */
+    public static final String CHAIN = "mpreg.chain";
+
     /** No headers. */
     public static final Headers NONE = new Headers(Map.of());
 

@@ -1,9 +1,12 @@
 package io.mpreg.api.route;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import java.util.List;
+import java.util.Map;
 
 /**
- * The routing policies of a node.
+ * The routing policies of a cluster, and the statistics of a node's router.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  *
@@ -16,7 +19,7 @@ import java.util.List;
 public interface RoutingClient {
 
     /**
-     * Activates a policy immediately, replacing any policy of the same name.
+     * Activates a policy on all nodes, replacing any policy of the same name.
      *
      * @return whether the name is new
      */
@@ -31,4 +34,13 @@ public interface RoutingClient {
 
     /** Returns the active policies in the order in which they are matched. */
     List<RoutePolicyInfo> policies();
+
+    /**
+     * Returns the counts and times of this node's router by name, such as {@code total} and {@code
+     * cacheHitRatio}: numbers, and maps of numbers.
+     */
+    default Map<String, Object> statistics() {
+        throw MpregException.of(
+                ErrorCode.UNAVAILABLE, "this client has no routing statistics; upgrade the node");
+    }
 }

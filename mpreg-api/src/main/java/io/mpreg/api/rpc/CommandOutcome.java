@@ -3,6 +3,7 @@ package io.mpreg.api.rpc;
 import io.mpreg.api.Value;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The outcome of one command.
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param attempt the number of the final attempt, counted from 1; 0 if it did not run
  * @param durationMs its running time in milliseconds
  * @param waitedMs the time it waited for its dependencies, in milliseconds
+ * @param usage its cost, if the request asked for a summary and the function ran in a server
  * @since 0.1
  */
 public record CommandOutcome(
@@ -29,7 +31,8 @@ public record CommandOutcome(
         String node,
         int attempt,
         double durationMs,
-        double waitedMs) {
+        double waitedMs,
+        Optional<Usage> usage) {
 
     public CommandOutcome {
         Objects.requireNonNull(status, "status");
@@ -37,6 +40,31 @@ public record CommandOutcome(
         Objects.requireNonNull(error, "error");
         Objects.requireNonNull(skippedBecause, "skippedBecause");
         Objects.requireNonNull(node, "node");
+        Objects.requireNonNull(usage, "usage");
+    }
+
+    /** Creates an outcome without usage. */
+    public CommandOutcome(
+            CommandStatus status,
+            Optional<Value> value,
+            Optional<Error> error,
+            Optional<String> skippedBecause,
+            int level,
+            String node,
+            int attempt,
+            double durationMs,
+            double waitedMs) {
+        this(
+                status,
+                value,
+                error,
+                skippedBecause,
+                level,
+                node,
+                attempt,
+                durationMs,
+                waitedMs,
+                Optional.empty());
     }
 
     /**
@@ -47,4 +75,12 @@ public record CommandOutcome(
      */
     @SuppressWarnings("JavaLangClash") // released name
     public record Error(String code, String message) {}
+
+    /**
+     * The resources that a function used on the thread that called it.
+     *
+     * @param cpuMs the processor time in milliseconds
+     * @param allocatedBytes the allocated heap, if the JVM counts it
+     */
+    public record Usage(double cpuMs, OptionalLong allocatedBytes) {}
 }

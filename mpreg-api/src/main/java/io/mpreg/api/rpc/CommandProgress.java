@@ -2,6 +2,7 @@ package io.mpreg.api.rpc;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The progress of a command.
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param percent the progress reported by the function, 0 to 100
  * @param step the step reported by the function; empty if there is none
  * @param runningMs its running time so far, in milliseconds
+ * @param estimatedLeftMs the time that it will still run, from its percentage or else from the
+ *     function's earlier calls; empty if there is neither, or it has ended
  * @since 0.1
  */
 public record CommandProgress(
@@ -26,7 +29,8 @@ public record CommandProgress(
         Optional<CommandStatus> status,
         double percent,
         String step,
-        double runningMs) {
+        double runningMs,
+        OptionalDouble estimatedLeftMs) {
 
     public CommandProgress {
         Objects.requireNonNull(requestId, "requestId");
@@ -35,6 +39,28 @@ public record CommandProgress(
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(status, "status");
         Objects.requireNonNull(step, "step");
+    }
+
+    /** Creates a snapshot without an estimate. */
+    public CommandProgress(
+            String requestId,
+            String command,
+            String function,
+            String node,
+            Optional<CommandStatus> status,
+            double percent,
+            String step,
+            double runningMs) {
+        this(
+                requestId,
+                command,
+                function,
+                node,
+                status,
+                percent,
+                step,
+                runningMs,
+                OptionalDouble.empty());
     }
 
     /** Returns the command's id as used in topics and by {@link RpcClient#progress}. */

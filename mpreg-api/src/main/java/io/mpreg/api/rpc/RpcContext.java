@@ -1,6 +1,8 @@
 package io.mpreg.api.rpc;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Value;
+import io.mpreg.wire.rpc.CallScope;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +65,15 @@ public interface RpcContext {
         return Set.of();
     }
 
+    /**
+     * Returns the headers of the request. Messages that the function sends on its own thread
+     * inherit {@link Headers#TRACE_PARENT} and {@link Headers#CHAIN}; on another thread, give them
+     * these headers.
+     */
+    default Headers headers() {
+        return Headers.NONE;
+    }
+
     /** Returns a key that is the same for every attempt of this call. */
     String idempotencyKey();
 
@@ -93,6 +104,7 @@ public interface RpcContext {
                 request.timeout().filter(own -> own.compareTo(left) <= 0).isPresent()
                         ? request
                         : request.timeout(left.isZero() ? Duration.ofNanos(1) : left);
-        return bounded.correlationId(correlationId());
+        return bounded.correlationId(correlationId())
+                .headers(CallScope.inherit(headers(), request.headers()));
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.api.rpc;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.jta.TransactionMode;
 import java.time.Duration;
@@ -43,6 +44,8 @@ import java.util.Optional;
  *     request no longer runs
  * @param transactions whether an injected client submits it within the caller's transaction; empty
  *     for the client's mode
+ * @param progressOptions the topic, pace and data of the events, if progress is on
+ * @param headers the context for its functions, such as {@link Headers#TRACE_PARENT}
  * @since 0.1
  */
 public record RpcRequest(
@@ -57,7 +60,9 @@ public record RpcRequest(
         boolean cacheable,
         Priority priority,
         Optional<Instant> deadline,
-        Optional<TransactionMode> transactions) {
+        Optional<TransactionMode> transactions,
+        ProgressOptions progressOptions,
+        Headers headers) {
 
     /** Creates a request with normal priority and no deadline. */
     public RpcRequest(
@@ -115,6 +120,39 @@ public record RpcRequest(
         Objects.requireNonNull(priority, "priority");
         Objects.requireNonNull(deadline, "deadline");
         Objects.requireNonNull(transactions, "transactions");
+        Objects.requireNonNull(progressOptions, "progressOptions");
+        Objects.requireNonNull(headers, "headers");
+    }
+
+    /** Creates a request without progress options and headers. */
+    public RpcRequest(
+            List<Command> commands,
+            Optional<String> requestId,
+            Optional<String> correlationId,
+            Optional<Duration> timeout,
+            boolean intermediate,
+            boolean summary,
+            boolean progress,
+            Guarantee delivery,
+            boolean cacheable,
+            Priority priority,
+            Optional<Instant> deadline,
+            Optional<TransactionMode> transactions) {
+        this(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                ProgressOptions.DEFAULTS,
+                Headers.NONE);
     }
 
     /** Creates a request with the client's transaction mode. */
@@ -271,7 +309,9 @@ public record RpcRequest(
                 content,
                 priority,
                 deadline,
-                transactions);
+                transactions,
+                progressOptions,
+                headers);
     }
 
     /**
@@ -291,7 +331,9 @@ public record RpcRequest(
                 cacheable,
                 urgency,
                 deadline,
-                transactions);
+                transactions,
+                progressOptions,
+                headers);
     }
 
     /** Returns a copy with a deadline. */
@@ -308,7 +350,9 @@ public record RpcRequest(
                 cacheable,
                 priority,
                 Optional.of(end),
-                transactions);
+                transactions,
+                progressOptions,
+                headers);
     }
 
     private RpcRequest with(
@@ -332,7 +376,9 @@ public record RpcRequest(
                 cacheable,
                 priority,
                 deadline,
-                transactions);
+                transactions,
+                progressOptions,
+                headers);
     }
 
     /**
@@ -352,6 +398,46 @@ public record RpcRequest(
                 cacheable,
                 priority,
                 deadline,
-                Optional.of(mode));
+                Optional.of(mode),
+                progressOptions,
+                headers);
+    }
+
+    /** Returns a copy with progress events turned on and shaped. */
+    public RpcRequest progress(ProgressOptions options) {
+        return new RpcRequest(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                true,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                options,
+                headers);
+    }
+
+    /** Returns a copy with the headers that functions find in {@link RpcContext#headers}. */
+    public RpcRequest headers(Headers context) {
+        return new RpcRequest(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                progressOptions,
+                context);
     }
 }

@@ -26,7 +26,7 @@ import java.util.OptionalInt;
  *     with {@code durable}
  * @param credit the number of messages delivered before {@link Subscription#request} is needed;
  *     unlimited if empty
- * @param onSlow the policy for a full buffer
+ * @param slowPolicy the policy for a full buffer; empty for the node's default
  * @param keyHeader the header that {@link SlowConsumerPolicy#COALESCE} and {@link
  *     GroupChoice#STICKY} use as the key
  * @since 0.1
@@ -42,7 +42,7 @@ public record SubscriptionSpec(
         Optional<String> durable,
         boolean persistent,
         OptionalInt credit,
-        SlowConsumerPolicy onSlow,
+        Optional<SlowConsumerPolicy> slowPolicy,
         Optional<String> keyHeader) {
 
     public SubscriptionSpec {
@@ -55,8 +55,44 @@ public record SubscriptionSpec(
         Objects.requireNonNull(since, "since");
         Objects.requireNonNull(durable, "durable");
         Objects.requireNonNull(credit, "credit");
-        Objects.requireNonNull(onSlow, "onSlow");
+        Objects.requireNonNull(slowPolicy, "slowPolicy");
         Objects.requireNonNull(keyHeader, "keyHeader");
+    }
+
+    /** Creates a spec with a policy of its own for a full buffer. */
+    public SubscriptionSpec(
+            Optional<String> id,
+            List<String> patterns,
+            Optional<String> group,
+            GroupChoice choice,
+            Map<String, String> filter,
+            Duration backlog,
+            Optional<Ulid> since,
+            Optional<String> durable,
+            boolean persistent,
+            OptionalInt credit,
+            SlowConsumerPolicy onSlow,
+            Optional<String> keyHeader) {
+        this(
+                id,
+                patterns,
+                group,
+                choice,
+                filter,
+                backlog,
+                since,
+                durable,
+                persistent,
+                credit,
+                Optional.of(onSlow),
+                keyHeader);
+    }
+
+    /**
+     * Returns the chosen policy for a full buffer, or else that of a node without configuration.
+     */
+    public SlowConsumerPolicy onSlow() {
+        return slowPolicy.orElse(SlowConsumerPolicy.DROP_OLDEST);
     }
 
     /** Creates a spec for these patterns with default options. */
@@ -72,7 +108,7 @@ public record SubscriptionSpec(
                 Optional.empty(),
                 false,
                 OptionalInt.empty(),
-                SlowConsumerPolicy.DROP_OLDEST,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -130,7 +166,7 @@ public record SubscriptionSpec(
 
     public SubscriptionSpec onSlow(SlowConsumerPolicy policy) {
         Draft draft = new Draft(this);
-        draft.onSlow = policy;
+        draft.slowPolicy = Optional.of(policy);
         return draft.build();
     }
 
@@ -152,7 +188,7 @@ public record SubscriptionSpec(
         Optional<String> durable;
         boolean persistent;
         OptionalInt credit;
-        SlowConsumerPolicy onSlow;
+        Optional<SlowConsumerPolicy> slowPolicy;
         Optional<String> keyHeader;
 
         Draft(SubscriptionSpec from) {
@@ -166,7 +202,7 @@ public record SubscriptionSpec(
             durable = from.durable;
             persistent = from.persistent;
             credit = from.credit;
-            onSlow = from.onSlow;
+            slowPolicy = from.slowPolicy;
             keyHeader = from.keyHeader;
         }
 
@@ -182,7 +218,7 @@ public record SubscriptionSpec(
                     durable,
                     persistent,
                     credit,
-                    onSlow,
+                    slowPolicy,
                     keyHeader);
         }
     }

@@ -13,6 +13,8 @@ import io.mpreg.wire.Fields;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -57,6 +59,13 @@ public record RemoteRouting(Connection connection) implements RoutingClient {
                 .stream()
                 .map(RemoteRouting::info)
                 .toList();
+    }
+
+    @Override
+    public Map<String, Object> statistics() {
+        return ClientFailures.await(connection.request(Request.op("route.stats")))
+                .object("stats")
+                .each(Objects::requireNonNull);
     }
 
     private static RoutePolicyInfo info(Fields frame) {

@@ -8,6 +8,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.FunctionHandler;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
@@ -16,6 +19,9 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.ProgressForm;
+import io.mpreg.wire.rpc.ThreadUsage;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An invocation that came over a connection. */
@@ -44,6 +51,11 @@ final class RemoteInvocation implements RpcContext {
     private final long deadline;
     private final List<Runnable> onCancel = new ArrayList<>(0);
     private boolean cancelled;
+
+    // Set before the function runs, or by its thread.
+    private Headers headers = Headers.NONE;
+    private boolean metered;
+    private Optional<CommandOutcome.Usage> usage = Optional.empty();
 
     private RemoteInvocation(
             InvokeForm.Invoked invoked,
@@ -84,7 +96,36 @@ final class RemoteInvocation implements RpcContext {
                         push.text("idempotencyKey", id),
                         push.text(Headers.PRINCIPAL, ""),
                         Set.copyOf(push.texts("roles")));
-        return new RemoteInvocation(invoked, id, false, codec, connection);
+        RemoteInvocation invocation = new RemoteInvocation(invoked, id, false, codec, connection);
+        invocation.headers = push.headers();
+        invocation.metered = push.flag("measure");
+        return invocation;
+    }
+
+    /**
+     * Runs the function under the correlation of the call, and measures it if the node asks for
+     * that.
+     */
+    @Nullable Object run(FunctionSpec spec, FunctionHandler handler) throws Exception {
+        headers = CallScope.seenBy(spec, headers);
+        Supplier<Optional<CommandOutcome.Usage>> meter =
+                metered ? ThreadUsage.start() : Optional::empty;
+        Object before = enter();
+        try {
+            return handler.invoke(this);
+        } finally {
+            Correlation.leave(before);
+            usage = meter.get();
+        }
+    }
+
+    @Override
+    public Headers headers() {
+        return headers;
+    }
+
+    private Request withUsage(Request reply) {
+        return reply.with("usage", usage.map(ProgressForm::usage));
     }
 
     /** Returns an invocation's id as it appears in JSON. */
@@ -99,7 +140,7 @@ final class RemoteInvocation implements RpcContext {
     /** Puts the calling thread under the correlation id of the call. */
     @Nullable Object enter() {
         String correlation = invoked.correlationId();
-        return Correlation.enter(correlation.isEmpty() ? null : correlation);
+        return Correlation.enter(correlation.isEmpty() ? null : CallScope.of(correlation, headers));
     }
 
     boolean isStale() {
@@ -116,7 +157,9 @@ final class RemoteInvocation implements RpcContext {
         if (compact) {
             sendOneWay((out, none) -> InvokeForm.returned(out, invoked.number(), payload), alone);
         } else {
-            ask(Request.op(RETURN).with("value", Payloads.toFrame(payload)), this::tooLong);
+            ask(
+                    withUsage(Request.op(RETURN).with("value", Payloads.toFrame(payload))),
+                    this::tooLong);
         }
     }
 
@@ -136,7 +179,7 @@ final class RemoteInvocation implements RpcContext {
             sendOneWay(
                     (out, none) -> InvokeForm.failed(out, invoked.number(), message, type), true);
         } else {
-            ask(error(message, type), RemoteInvocation::note);
+            ask(withUsage(error(message, type)), RemoteInvocation::note);
         }
     }
 

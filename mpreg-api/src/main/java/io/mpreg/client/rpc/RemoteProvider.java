@@ -1,6 +1,5 @@
 package io.mpreg.client.rpc;
 
-import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.ValueCodec;
@@ -121,15 +120,13 @@ final class RemoteProvider implements Registration, Restorable {
 
     private void run(RemoteInvocation invocation) {
         Object value;
-        Object before = invocation.enter();
+
         try {
-            value = handler.invoke(invocation);
+            value = invocation.run(spec, handler);
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             ended(invocation);
             failed(invocation, e);
             return;
-        } finally {
-            Correlation.leave(before);
         }
         if (value instanceof CompletionStage<?> later) {
             later.whenComplete((result, failure) -> finish(invocation, result, failure));

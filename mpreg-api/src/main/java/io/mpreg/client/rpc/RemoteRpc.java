@@ -1,5 +1,6 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.Priority;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
@@ -165,7 +166,12 @@ public final class RemoteRpc implements RpcClient {
         Fields reply =
                 ask(
                         Request.op("rpc.explain")
-                                .with("commands", requests.commands(request.commands())));
+                                .with("commands", requests.commands(request.commands()))
+                                .with(
+                                        "priority",
+                                        Optional.of(request.priority())
+                                                .filter(given -> given != Priority.NORMAL)
+                                                .map(Priority::name)));
         List<List<String>> levels =
                 reply.items("levels").stream()
                         .map(level -> new Fields(Map.of("level", level)).texts("level"))

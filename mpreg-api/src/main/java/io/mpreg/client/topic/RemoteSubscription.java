@@ -145,7 +145,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                         .with("group", spec.group())
                         .unlessEmpty("filter", spec.filter())
                         .with("durable", spec.durable())
-                        .with("onSlow", spec.onSlow().name())
+                        .with("onSlow", spec.slowPolicy().map(Enum::name))
                         .with("keyHeader", spec.keyHeader())
                         .with("joined", true)
                         .with("credit", Math.max(0, granted.get()));

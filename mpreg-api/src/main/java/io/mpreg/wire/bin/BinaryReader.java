@@ -114,6 +114,11 @@ public final class BinaryReader {
         return push;
     }
 
+    /** Returns whether the current message has unread bytes. */
+    public boolean hasMoreFields() {
+        return at < end;
+    }
+
     public int octet() {
         need(1);
         return in[at++] & 0xFF;

@@ -13,7 +13,8 @@ public final class TopicGrammar {
     /** The limit of segments in a topic or pattern. */
     public static final int MAX_SEGMENTS = 32;
 
-    private static final int MAX_BYTES = 1024;
+    /** The limit of UTF-8 bytes in a topic or pattern. */
+    public static final int MAX_BYTES = 1024;
 
     private static final boolean[] PLAIN = new boolean[128];
 

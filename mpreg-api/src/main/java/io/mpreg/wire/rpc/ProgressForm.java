@@ -1,11 +1,15 @@
 package io.mpreg.wire.rpc;
 
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.wire.Fields;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +34,8 @@ public final class ProgressForm {
         object.put("percent", progress.percent());
         object.put("step", progress.step());
         object.put("runningMs", progress.runningMs());
+        progress.estimatedLeftMs()
+                .ifPresent(left -> object.put("estimatedLeftMs", Math.round(left)));
         return object;
     }
 
@@ -43,7 +49,10 @@ public final class ProgressForm {
                 object.choice("status", CommandStatus.class),
                 object.number("percent"),
                 object.text("step", ""),
-                object.number("runningMs"));
+                object.number("runningMs"),
+                object.has("estimatedLeftMs")
+                        ? OptionalDouble.of(object.number("estimatedLeftMs"))
+                        : OptionalDouble.empty());
     }
 
     /** Writes the statistics of a function. */
@@ -58,6 +67,15 @@ public final class ProgressForm {
         object.put("p95Ms", report.p95Ms());
         object.put("p99Ms", report.p99Ms());
         object.put("averageWaitMs", report.averageWaitMs());
+        FunctionReport.Breakdown parts = report.breakdown();
+        object.put("cpuMs", parts.cpuMs());
+        object.put("allocatedBytes", parts.allocatedBytes());
+        object.put("waitingShare", parts.waitingShare());
+        object.put("travellingShare", parts.travellingShare());
+        object.put("runningShare", parts.runningShare());
+        object.put("awaitedCommands", parts.awaitedCommands());
+        object.put("awaitedEvents", parts.awaitedEvents());
+        object.put("publishedEvents", parts.publishedEvents());
         return object;
     }
 
@@ -72,6 +90,37 @@ public final class ProgressForm {
                 object.number("p50Ms"),
                 object.number("p95Ms"),
                 object.number("p99Ms"),
-                object.number("averageWaitMs"));
+                object.number("averageWaitMs"),
+                new FunctionReport.Breakdown(
+                        object.number("cpuMs"),
+                        object.whole("allocatedBytes"),
+                        object.number("waitingShare"),
+                        object.number("travellingShare"),
+                        object.number("runningShare"),
+                        object.whole("awaitedCommands"),
+                        object.whole("awaitedEvents"),
+                        object.whole("publishedEvents")));
+    }
+
+    /** Writes the usage of a command. */
+    public static Map<String, Object> usage(CommandOutcome.Usage usage) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("cpuMs", usage.cpuMs());
+        usage.allocatedBytes().ifPresent(bytes -> object.put("allocatedBytes", bytes));
+        return object;
+    }
+
+    /** Reads the field {@code usage} of an object. */
+    public static Optional<CommandOutcome.Usage> usageIn(Fields object) {
+        if (!object.has("usage")) {
+            return Optional.empty();
+        }
+        Fields usage = object.object("usage");
+        return Optional.of(
+                new CommandOutcome.Usage(
+                        usage.number("cpuMs"),
+                        usage.has("allocatedBytes")
+                                ? OptionalLong.of(usage.whole("allocatedBytes"))
+                                : OptionalLong.empty()));
     }
 }

@@ -7,11 +7,14 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
+import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +48,12 @@ public final class RequestForm {
         request.timeout().ifPresent(time -> object.put("timeoutMs", Millis.of(time)));
         flag(object, "intermediate", request.intermediate());
         flag(object, "summary", request.summary());
-        flag(object, "progress", request.progress());
+        if (request.progress()) {
+            object.put("progress", progress(request.progressOptions()));
+        }
+        if (!request.headers().values().isEmpty()) {
+            object.put("headers", request.headers().values());
+        }
         flag(object, "cacheable", request.cacheable());
         if (request.delivery() != Guarantee.FIRE_AND_FORGET) {
             object.put("delivery", request.delivery().name());
@@ -68,6 +76,7 @@ public final class RequestForm {
                         && !request.intermediate()
                         && !request.summary()
                         && !request.progress()
+                        && request.headers().values().isEmpty()
                         && !request.cacheable()
                         && request.delivery() == Guarantee.FIRE_AND_FORGET
                         && request.priority() == Priority.NORMAL
@@ -95,6 +104,52 @@ public final class RequestForm {
                                 request.timeout(),
                                 request.correlationId()))
                 : Optional.empty();
+    }
+
+    private Object progress(ProgressOptions options) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        options.topic().ifPresent(topic -> object.put("topic", topic));
+        options.every().ifPresent(time -> object.put("everyMs", Millis.of(time)));
+        if (!options.metadata().isEmpty()) {
+            object.put("metadata", metadata(options));
+        }
+        return object.isEmpty() ? true : object;
+    }
+
+    /** Encodes the metadata of progress events. */
+    public RawJson metadata(ProgressOptions options) {
+        return new RawJson(Json.write(tree(options.metadata(), 0)));
+    }
+
+    /* Parsed JSON stays as it is, because the node's own codecs know no trees. */
+    private @Nullable Object tree(@Nullable Object item, int depth) {
+        if (depth > Json.MAX_DEPTH / 2) {
+            throw MpregRequestException.field(
+                    "progress.metadata", "it is nested deeper than " + Json.MAX_DEPTH / 2);
+        }
+        if (item instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> object = new LinkedHashMap<>();
+            map.forEach((name, inner) -> object.put(String.valueOf(name), tree(inner, depth + 1)));
+            return object;
+        }
+        if (item instanceof List<?> list) {
+            List<@Nullable Object> items = new ArrayList<>();
+            list.forEach(inner -> items.add(tree(inner, depth + 1)));
+            return items;
+        }
+        boolean plain =
+                item instanceof String
+                        || item instanceof Boolean
+                        || item instanceof RawJson
+                        || (item instanceof Number && !item.toString().matches("NaN|-?Infinity"));
+        return plain ? item : value(item);
+    }
+
+    private static ProgressOptions progressOptions(Fields object) {
+        return new ProgressOptions(
+                object.optionalText("topic"),
+                object.optionalMillis("everyMs"),
+                object.object("metadata").each(value -> value));
     }
 
     private static void flag(Map<String, @Nullable Object> object, String name, boolean value) {
@@ -170,6 +225,7 @@ public final class RequestForm {
 
     /** Reads a request written by {@link #of}; the arguments become JSON trees. */
     public static RpcRequest request(Fields object) {
+        boolean shaped = object.fields().get("progress") instanceof Map;
         return new RpcRequest(
                 object.objects("commands").stream().map(RequestForm::command).toList(),
                 object.optionalText("requestId"),
@@ -177,13 +233,14 @@ public final class RequestForm {
                 object.optionalMillis("timeoutMs"),
                 object.flag("intermediate"),
                 object.flag("summary"),
-                object.flag("progress"),
+                shaped || object.flag("progress"),
                 object.choice("delivery", Guarantee.class, Guarantee.FIRE_AND_FORGET),
                 object.flag("cacheable"),
                 object.choice("priority", Priority.class, Priority.NORMAL),
-                object.has("deadline")
-                        ? Optional.of(object.instant("deadline"))
-                        : Optional.empty());
+                object.has("deadline") ? Optional.of(object.instant("deadline")) : Optional.empty(),
+                Optional.empty(),
+                shaped ? progressOptions(object.object("progress")) : ProgressOptions.DEFAULTS,
+                object.headers());
     }
 
     private static Command command(Fields object) {

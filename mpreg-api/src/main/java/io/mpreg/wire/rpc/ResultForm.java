@@ -75,6 +75,7 @@ public final class ResultForm {
                                         "error",
                                         Map.of("code", error.code(), "message", error.message())));
         outcome.skippedBecause().ifPresent(command -> object.put("skippedBecause", command));
+        outcome.usage().ifPresent(usage -> object.put("usage", ProgressForm.usage(usage)));
         if (inner) {
             outcome.value().ifPresent(v -> object.put("value", Payloads.toFrame(v.payload())));
         }
@@ -137,7 +138,8 @@ public final class ResultForm {
                 object.text("node", ""),
                 object.integer("attempt"),
                 object.number("durationMs"),
-                object.number("waitedMs"));
+                object.number("waitedMs"),
+                ProgressForm.usageIn(object));
     }
 
     /*

@@ -107,7 +107,7 @@ public final class Fabric implements AutoCloseable {
                         platform,
                         this::execute,
                         counters);
-        mesh = new Mesh(context, sources);
+        mesh = new Mesh(context, sources, settings.redialDelay());
         group = new ChannelGroup(context, mesh);
     }
 

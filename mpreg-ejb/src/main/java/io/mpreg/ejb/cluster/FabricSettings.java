@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param dataSource the JNDI name of the database with the table of members
  * @param failureTimeout the silence after which a member is excluded
  * @param proof the proof of membership
+ * @param redialDelay the time for which a node that has said goodbye is not dialled
  */
 public record FabricSettings(
         Optional<URI> url,
@@ -22,7 +23,8 @@ public record FabricSettings(
         Optional<URI> dns,
         Optional<String> dataSource,
         Duration failureTimeout,
-        ProofSettings proof) {
+        ProofSettings proof,
+        Duration redialDelay) {
     public FabricSettings {
         seeds = List.copyOf(seeds);
     }
@@ -34,7 +36,8 @@ public record FabricSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Duration.ofSeconds(5),
-                ProofSettings.defaults());
+                ProofSettings.defaults(),
+                Duration.ofSeconds(5));
     }
 
     /** Returns whether the node is meant to be a member of a cluster. */

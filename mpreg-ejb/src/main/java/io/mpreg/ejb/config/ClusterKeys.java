@@ -68,7 +68,12 @@ final class ClusterKeys {
                         one(ProofSettings.KEY_STORE, "a file", Path::of),
                         one(ProofSettings.TRUST_STORE, "a file", Path::of),
                         one(ProofSettings.PASSWORD_FILE, "a file", Path::of),
-                        keys.words(ProofSettings.MEMBER_NAMES, Set.of())));
+                        keys.words(ProofSettings.MEMBER_NAMES, Set.of())),
+                keys.duration(
+                        "mpreg.cluster.redial-delay",
+                        FabricSettings.defaults().redialDelay(),
+                        Duration.ZERO,
+                        Duration.ofMinutes(5)));
     }
 
     /* A server listens on the wildcard address, but nobody can dial it. */

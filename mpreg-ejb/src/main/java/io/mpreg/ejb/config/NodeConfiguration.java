@@ -54,7 +54,6 @@ public record NodeConfiguration(
     private static final List<String> RESERVED_KEYS =
             List.of(
                     "mpreg.router.federation-timeout",
-                    "mpreg.router.max-hops",
                     "mpreg.cache.resolver",
                     "mpreg.cache.max-tombstones",
                     "mpreg.cache.tombstone-time",

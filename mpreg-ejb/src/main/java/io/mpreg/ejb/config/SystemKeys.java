@@ -1,6 +1,7 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.api.MpregSystem;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
@@ -61,7 +62,8 @@ final class SystemKeys {
                 keys.duration("mpreg.rpc.progress-interval", preset.progressInterval(), SHORT, DAY),
                 keys.number("mpreg.rpc.max-event-waits", preset.maxEventWaits(), 0, MANY),
                 keys.duration("mpreg.rpc.event-timeout", preset.eventTimeout(), SHORT, YEAR),
-                durable(preset.durable()));
+                durable(preset.durable()),
+                keys.number("mpreg.rpc.trigger-buffer", preset.triggerBuffer(), 0, MANY));
     }
 
     private DurableSettings durable(DurableSettings preset) {
@@ -94,7 +96,19 @@ final class SystemKeys {
                 keys.choice("mpreg.pubsub.durability", preset.durability()),
                 keys.number("mpreg.pubsub.drop-ledger", preset.dropLedger(), 1, 1_000_000),
                 keys.duration("mpreg.pubsub.quiet-time", preset.quietTime(), INSTANT, DAY),
-                keys.duration("mpreg.pubsub.dedupe-window", preset.dedupeWindow(), INSTANT, DAY));
+                keys.duration("mpreg.pubsub.dedupe-window", preset.dedupeWindow(), INSTANT, DAY),
+                onSlow(preset.onSlow()));
+    }
+
+    private SlowConsumerPolicy onSlow(SlowConsumerPolicy preset) {
+        SlowConsumerPolicy policy = keys.choice("mpreg.pubsub.on-slow", preset);
+        if (policy == SlowConsumerPolicy.BLOCK || policy == SlowConsumerPolicy.COALESCE) {
+            keys.problem(
+                    "mpreg.pubsub.on-slow = '"
+                            + policy
+                            + "' does not suit every subscription, it takes DROP_OLDEST, DROP_NEWEST or DISCONNECT");
+        }
+        return policy;
     }
 
     CacheSettings cache() {

@@ -6,9 +6,11 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.engine.topic.TopicBounds;
 import io.mpreg.engine.transport.BreakerSettings;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
+import io.mpreg.wire.name.TopicGrammar;
 import java.time.Duration;
 import java.util.Set;
 
@@ -33,7 +35,19 @@ final class TransportKeys {
         int preset = Math.min(GateSettings.defaults().maxPayload(), socket.maxFrame());
         return new GateSettings(
                 (int) keys.size("mpreg.transport.max-payload", preset, 1, 64 << 20),
-                PermissionKeys.read(keys, names, socket.secured()));
+                PermissionKeys.read(keys, names, socket.secured()),
+                new TopicBounds(
+                        keys.number(
+                                "mpreg.topic.max-segments",
+                                TopicGrammar.MAX_SEGMENTS,
+                                1,
+                                TopicGrammar.MAX_SEGMENTS),
+                        (int)
+                                keys.size(
+                                        "mpreg.topic.max-bytes",
+                                        TopicGrammar.MAX_BYTES,
+                                        1,
+                                        TopicGrammar.MAX_BYTES)));
     }
 
     SocketSettings socket() {

@@ -137,9 +137,12 @@ public final class CacheEngine implements AutoCloseable {
                 new FederatedInvalidation(node.cluster(), cascade));
         for (InvalidationTrigger trigger : settings.triggers()) {
             String id = "cache-rule-" + ulids.next();
-            subscribe(
-                    trigger.on(),
-                    new InvalidationRule(id, trigger.region(), trigger.invalidation(), cascade));
+            for (TopicPattern pattern : trigger.patterns()) {
+                subscribe(
+                        pattern,
+                        new InvalidationRule(
+                                id, trigger.region(), trigger.invalidation(), cascade));
+            }
         }
         this.timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
     }

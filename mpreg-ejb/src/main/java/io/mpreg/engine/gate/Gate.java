@@ -42,7 +42,8 @@ public final class Gate {
 
     /** Returns a gate with the same permissions, for payloads that the node composes itself. */
     public Gate withoutPayloadLimit() {
-        return new Gate(new GateSettings(Integer.MAX_VALUE, settings.access()), policy);
+        return new Gate(
+                new GateSettings(Integer.MAX_VALUE, settings.access(), settings.topics()), policy);
     }
 
     /** Compiles the permissions of a caller. A client keeps them for its lifetime. */
@@ -90,6 +91,9 @@ public final class Gate {
                             + "' belongs to the control plane: only the node publishes below"
                             + " 'mpreg.'; choose a topic with another prefix",
                     "topic");
+        }
+        if (caller.origin() != Caller.Origin.NODE) {
+            settings.topics().check(topic);
         }
     }
 

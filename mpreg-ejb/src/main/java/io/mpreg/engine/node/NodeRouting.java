@@ -8,6 +8,7 @@ import io.mpreg.api.route.RoutePolicyInfo.Source;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.policy.Policies;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.Router;
@@ -28,11 +29,11 @@ public final class NodeRouting implements RoutingClient {
     private static final int MAX_NAME_LENGTH = 200;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private final PolicyBook book;
+    private final Policies book;
     private final Router router;
     private final Permissions permissions;
 
-    public NodeRouting(PolicyBook book, Router router, Permissions permissions) {
+    public NodeRouting(Policies book, Router router, Permissions permissions) {
         this.book = book;
         this.router = router;
         this.permissions = permissions;
@@ -48,6 +49,12 @@ public final class NodeRouting implements RoutingClient {
     public boolean remove(String name) {
         permissions.authorize(Action.TRANSPORT, "route.policy.remove");
         return book.remove(name);
+    }
+
+    @Override
+    public Map<String, Object> statistics() {
+        permissions.authorize(Action.MONITOR, "route.stats");
+        return RouteReport.of(router.statistics());
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.policy.Policies;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
@@ -56,7 +57,7 @@ final class Systems implements AutoCloseable {
     private final Metrics metrics;
     private final Optional<Cluster> cluster;
     private final UnifiedRouter router;
-    private final PolicyBook policies;
+    private final Policies policies;
     private final RpcEngine rpc;
     private final Exchange exchange;
     private final QueueStore store;
@@ -106,7 +107,7 @@ final class Systems implements AutoCloseable {
                                     monitor, settings.monitor(), info, platform, gate, cluster));
             router = new UnifiedRouter(info, settings.router(), platform.clock());
             cluster.ifPresent(members -> router.expectCluster());
-            policies = new PolicyBook(router, settings.router().policies());
+            policies = Policies.of(new PolicyBook(router, settings.router().policies()), cluster);
             cache =
                     track(
                             new CacheEngine(
@@ -172,7 +173,9 @@ final class Systems implements AutoCloseable {
                                     monitor,
                                     memory,
                                     gate));
-            rpc.callFrom(exchange::client, settings.router().topicRpc());
+            rpc.callFrom(
+                    exchange::client, settings.router().topicRpc(), settings.router().maxHops());
+            rpc.gauges(monitor::gauge);
             rpc.keepRequestsIn(queues::client, queues::visit);
             rpc.keepResultsIn(
                     new CachedResults(
@@ -287,7 +290,7 @@ final class Systems implements AutoCloseable {
         return router;
     }
 
-    PolicyBook policies() {
+    Policies policies() {
         return policies;
     }
 

@@ -245,6 +245,16 @@ public final class Exchange implements AutoCloseable {
                                         context.callbacks())));
     }
 
+    /**
+     * Applies the configured defaults to the spec of a client; the node's own subscriptions keep
+     * theirs.
+     */
+    SubscriptionSpec withDefaults(ClientContext context, SubscriptionSpec spec) {
+        return spec.slowPolicy().isPresent() || context.caller().origin() == Caller.Origin.NODE
+                ? spec
+                : spec.onSlow(shared.settings.onSlow());
+    }
+
     /** Validates a spec, as far as that does not depend on existing subscriptions. */
     SubscriptionTerms terms(ClientContext context, SubscriptionSpec spec) {
         shared.checkOpen();

@@ -130,7 +130,8 @@ final class ExchangeClient implements TopicClient {
 
     @Override
     public <T> Subscription subscribe(
-            SubscriptionSpec spec, Type type, MessageListener<T> listener) {
+            SubscriptionSpec given, Type type, MessageListener<T> listener) {
+        SubscriptionSpec spec = exchange.withDefaults(context, given);
         @SuppressWarnings("unchecked") // the codec returns the given type
         MessageListener<Object> any = (MessageListener<Object>) listener;
         SubscriptionTerms terms = exchange.terms(context, spec);

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class PolicyBook {
 
-    static final int MAX_POLICIES = 1_000;
+    public static final int MAX_POLICIES = 1_000;
 
     /**
      * A policy with its order and origin.
@@ -47,6 +47,13 @@ public final class PolicyBook {
         boolean created = entries.put(id, entry) == null;
         apply();
         return created;
+    }
+
+    /** Replaces all policies, given oldest first. */
+    public synchronized void replace(List<Entry> all) {
+        entries.clear();
+        all.forEach(entry -> entries.put(entry.policy.id(), entry));
+        apply();
     }
 
     /** Removes a policy; returns whether it existed. */

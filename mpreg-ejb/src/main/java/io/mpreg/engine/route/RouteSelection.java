@@ -6,6 +6,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,10 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     record Excluded(Entry match, String reason) {}
 
     private static final int MAX_LINEAR_SEARCH = 16;
+    private static final String BY_POLICY = "policy '";
+
+    /** Every call has these events, so a broad pattern must not turn them on. */
+    private static final String FUNCTION_EVENTS = "mpreg.rpc.function.";
 
     private final NodeInfo node;
     private final RouterSettings settings;
@@ -92,6 +97,10 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 && query.topic().isControl()
                 && !entry.pattern().value().startsWith(TopicName.CONTROL_PREFIX)) {
             return "only patterns that begin with 'mpreg' see the control plane";
+        }
+        if (query.topic().value().startsWith(FUNCTION_EVENTS)
+                && !entry.pattern().value().startsWith(FUNCTION_EVENTS)) {
+            return "only patterns that begin with 'mpreg.rpc.function' see the events of functions";
         }
         return "";
     }
@@ -207,7 +216,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 return "the message has passed cluster '" + cluster + "' already";
             }
         }
-        String by = "policy '" + policy.id() + "': ";
+        String by = BY_POLICY + policy.id() + "': ";
         if (hops > policy.maxFederationHops()) {
             return by + hops + " federation hops, at most " + policy.maxFederationHops();
         }
@@ -269,7 +278,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                                 entry.interest().reach().isLocal()
                                                 || !here[entry.interest().kind().ordinal()]
                                         ? ""
-                                        : "policy '" + policy.id() + "' prefers local receivers");
+                                        : BY_POLICY + policy.id() + "' prefers local receivers");
     }
 
     private double latency(Entry entry) {
@@ -286,6 +295,14 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
 
     List<Excluded> excluded() {
         return excluded;
+    }
+
+    Map<Interest, String> excludedByPolicy() {
+        Map<Interest, String> reasons = new LinkedHashMap<>();
+        excluded.stream()
+                .filter(out -> out.reason.startsWith(BY_POLICY))
+                .forEach(out -> reasons.put(out.match.interest(), out.reason));
+        return reasons;
     }
 
     /** Returns the interests that would get the message if they were enabled. */
@@ -350,7 +367,11 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         }
 
         static Query of(TopicName topic, MessageKind kind) {
-            return new Query(topic, kind, Priority.NORMAL, Optional.empty(), List.of());
+            return of(topic, kind, Priority.NORMAL);
+        }
+
+        static Query of(TopicName topic, MessageKind kind, Priority priority) {
+            return new Query(topic, kind, priority, Optional.empty(), List.of());
         }
 
         /** Returns the priority for matching policies, which is one higher on control topics. */

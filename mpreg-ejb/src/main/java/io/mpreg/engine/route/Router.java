@@ -1,9 +1,11 @@
 package io.mpreg.engine.route;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Priority;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,17 @@ public interface Router {
 
     /** Returns the route of a message of this kind on this topic. */
     RouteResult route(TopicName topic, MessageKind kind);
+
+    /** Returns the route of such a message with a priority, which may select another policy. */
+    default RouteResult route(TopicName topic, MessageKind kind, Priority priority) {
+        return route(topic, kind);
+    }
+
+    /** Returns the interests that a policy keeps such a message from, each with the reason. */
+    default Map<Interest, String> excludedByPolicy(
+            TopicName topic, MessageKind kind, Priority priority) {
+        return Map.of();
+    }
 
     /**
      * Routes a message and hands it to every {@link RouteReceiver} that it reaches, on the calling

@@ -10,7 +10,8 @@ import java.util.Objects;
  * @param topicRpc whether messages of kind {@link MessageKind#DATA} reach functions
  * @param queueTopics whether topics are routed to queues
  * @param federationTimeout the timeout for another cluster
- * @param maxHops the maximum number of clusters that a message passes
+ * @param maxHops the maximum number of clusters that a message passes, and of calls in a circle of
+ *     functions and topics
  * @param cacheTtl the maximum age of a cached route
  * @param cacheRoutes the capacity of the route cache; 0 for none
  * @param policies the routing policies at the start

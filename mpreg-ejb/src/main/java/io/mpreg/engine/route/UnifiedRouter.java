@@ -14,6 +14,7 @@ import io.mpreg.engine.topic.table.TrieTable;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -199,6 +200,11 @@ public final class UnifiedRouter implements Router {
         return route(Query.of(topic, kind), null);
     }
 
+    @Override
+    public RouteResult route(TopicName topic, MessageKind kind, Priority priority) {
+        return route(Query.of(topic, kind, priority), null);
+    }
+
     private RouteResult route(Query query, @Nullable UnifiedMessage message) {
         // Most control topics occur once, so caching their routes would not help.
         if (!query.isCacheable() || query.kind() == MessageKind.CONTROL) {
@@ -303,6 +309,14 @@ public final class UnifiedRouter implements Router {
     /** Explains a route from this node's own table, without asking other nodes. */
     public Explanation explainLocally(TopicName topic, MessageKind kind, Guarantee guarantee) {
         return explainer.explain(topic, Optional.of(kind), guarantee);
+    }
+
+    @Override
+    public Map<Interest, String> excludedByPolicy(
+            TopicName topic, MessageKind kind, Priority priority) {
+        Query query = Query.of(topic, kind, priority);
+        return select(query, policies.first(topic, kind, query.effectivePriority()).policy())
+                .excludedByPolicy();
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {

@@ -78,6 +78,8 @@ final class ClientFunctions {
         permissions.authorize(Action.REGISTER, spec.name());
         spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
         spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
+        spec.publishTo()
+                .ifPresent(topic -> owner.gate().admitPublish(owner.caller(), TopicName.of(topic)));
         Provided entry = new Provided(offer.name(), offer.version());
         if (!provided.add(entry)) {
             throw MpregException.of(

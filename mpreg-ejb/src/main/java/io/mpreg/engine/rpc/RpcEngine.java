@@ -162,9 +162,17 @@ public final class RpcEngine implements AutoCloseable {
      * @param clients creates a pub/sub client for a context
      * @param enabled whether publications call functions; if not, route explanations give the
      *     reason
+     * @param maxHops the number of calls after which a circle is stopped
      */
-    public void callFrom(Function<ClientContext, TopicClient> clients, boolean enabled) {
-        topics.from(clients, enabled);
+    public void callFrom(
+            Function<ClientContext, TopicClient> clients, boolean enabled, int maxHops) {
+        topics.from(clients, enabled, maxHops);
+    }
+
+    /** Reports the metrics of triggers and progress events, each with its name. */
+    public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
+        topics.gauges(registry);
+        registry.accept("rpc.progress.refused", requests.callerTopics()::refused);
     }
 
     /**

@@ -1,5 +1,10 @@
 package io.mpreg.engine.time;
 
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.wire.rpc.ThreadUsage;
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** The system clock. */
 enum SystemClock implements Clock {
     INSTANCE;
@@ -12,5 +17,10 @@ enum SystemClock implements Clock {
     @Override
     public long millis() {
         return System.currentTimeMillis();
+    }
+
+    @Override
+    public Supplier<Optional<CommandOutcome.Usage>> threadUsage() {
+        return ThreadUsage.start();
     }
 }

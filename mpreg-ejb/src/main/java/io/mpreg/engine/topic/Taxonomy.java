@@ -19,6 +19,10 @@ public final class Taxonomy {
     public static final One RPC_COMMAND_FAILED =
             TopicTemplate.one("mpreg.rpc.command.{command_id%}.failed");
 
+    public static final One RPC_FUNCTION_COMPLETED =
+            TopicTemplate.one("mpreg.rpc.function.{function+}.completed");
+    public static final One RPC_FUNCTION_FAILED =
+            TopicTemplate.one("mpreg.rpc.function.{function+}.failed");
     public static final One RPC_LEVEL_STARTED =
             TopicTemplate.one("mpreg.rpc.level.{level}.started");
 
@@ -92,6 +96,8 @@ public final class Taxonomy {
                     RPC_COMMAND_PROGRESS,
                     RPC_COMMAND_COMPLETED,
                     RPC_COMMAND_FAILED,
+                    RPC_FUNCTION_COMPLETED,
+                    RPC_FUNCTION_FAILED,
                     RPC_LEVEL_STARTED,
                     RPC_LEVEL_COMPLETED,
                     RPC_DEPENDENCY_RESOLVED,

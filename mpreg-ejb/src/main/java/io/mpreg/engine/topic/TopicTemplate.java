@@ -1,7 +1,7 @@
 package io.mpreg.engine.topic;
 
 import io.mpreg.api.MpregRequestException;
-import java.util.ArrayList;
+import io.mpreg.wire.name.TemplateText;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,16 +15,10 @@ import java.util.Optional;
  */
 public abstract sealed class TopicTemplate {
 
-    private final List<String> segments;
-    private final List<Parameter> parameters;
+    private final TemplateText text;
 
     private TopicTemplate(String text, int count) {
-        segments = List.of(text.split("\\."));
-        parameters = parameters(segments);
-        if (parameters.size() != count) {
-            throw new IllegalArgumentException(
-                    "template '" + text + "' must have " + count + " parameters");
-        }
+        this.text = new TemplateText(text, count);
     }
 
     /** A template with one parameter. */
@@ -39,76 +33,26 @@ public abstract sealed class TopicTemplate {
 
     /** Returns the pattern that matches all topics of this template. */
     public TopicPattern pattern() {
-        List<String> filled = new ArrayList<>(segments);
-        parameters.forEach(parameter -> filled.set(parameter.at(), "*"));
-        return TopicPattern.of(String.join(".", filled));
+        return TopicPattern.of(text.fill());
     }
 
     /** Extracts the parameter values from a topic; empty if the topic does not match. */
     public Optional<List<String>> read(TopicName topic) {
-        if (!pattern().matches(topic)) {
-            return Optional.empty();
-        }
-        String[] given = topic.value().split("\\.");
-        List<String> values = new ArrayList<>();
-        for (Parameter parameter : parameters) {
-            values.add(
-                    parameter.escaped()
-                            ? Escape.text(given[parameter.at()])
-                            : given[parameter.at()]);
-        }
-        return Optional.of(List.copyOf(values));
+        return text.read(topic.value());
     }
 
     /** Returns the parameter names in order. */
     public List<String> names() {
-        return parameters.stream().map(Parameter::name).toList();
+        return text.names();
     }
 
     final String fill(String... values) {
-        List<String> filled = new ArrayList<>(segments);
-        for (int i = 0; i < values.length; i++) {
-            Parameter parameter = parameters.get(i);
-            filled.set(parameter.at(), parameter.segment(values[i]));
-        }
-        return String.join(".", filled);
+        return text.fill(values);
     }
 
     @Override
     public String toString() {
-        return String.join(".", segments);
-    }
-
-    private static List<Parameter> parameters(List<String> segments) {
-        List<Parameter> found = new ArrayList<>();
-        for (int i = 0; i < segments.size(); i++) {
-            String segment = segments.get(i);
-            if (segment.startsWith("{") && segment.endsWith("}")) {
-                boolean escaped = segment.endsWith("%}");
-                String name = segment.substring(1, segment.length() - (escaped ? 2 : 1));
-                found.add(new Parameter(i, name, escaped));
-            }
-        }
-        return List.copyOf(found);
-    }
-
-    private record Parameter(int at, String name, boolean escaped) {
-
-        String segment(String value) {
-            if (escaped) {
-                return Escape.segment(value);
-            }
-            try {
-                TopicName.of(value);
-            } catch (MpregRequestException invalid) {
-                throw MpregRequestException.field(name, String.valueOf(invalid.getMessage()));
-            }
-            if (value.indexOf('.') >= 0) {
-                throw MpregRequestException.field(
-                        name, "'" + value + "' is more than one segment of a topic");
-            }
-            return value;
-        }
+        return text.toString();
     }
 
     /** A template with one parameter. */
@@ -126,6 +70,15 @@ public abstract sealed class TopicTemplate {
          */
         public TopicName topic(String value) {
             return TopicName.of(fill(value));
+        }
+
+        /** Returns the topic for a value; empty if the value is invalid or too long for it. */
+        public Optional<TopicName> topicIfValid(String value) {
+            try {
+                return Optional.of(topic(value));
+            } catch (MpregRequestException e) {
+                return Optional.empty();
+            }
         }
 
         /** Returns the pattern for a value, for a template with wildcards. */

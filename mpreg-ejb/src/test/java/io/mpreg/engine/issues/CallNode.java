@@ -66,7 +66,7 @@ final class CallNode {
                         MemoryBudget.unlimited());
         exchange.keepPublicationsIn(queueing::existing);
         engine = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
-        engine.callFrom(exchange::client, topicRpc);
+        engine.callFrom(exchange::client, topicRpc, 10);
         engine.keepRequestsIn(queueing::client, queueing::visit);
         ClientContext context = context("test");
         rpc = engine.client(context);

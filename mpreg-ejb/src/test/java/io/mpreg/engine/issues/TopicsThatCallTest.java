@@ -151,7 +151,7 @@ class TopicsThatCallTest {
     void invalidTriggersAreRefusedByFieldName() {
         refused("topics", FunctionSpec.named("f").topics("orders..placed"));
         refused("publishTo", FunctionSpec.named("f").publishTo("a"));
-        refused("publishTo", FunctionSpec.named("f").topics("a.#").publishTo("a.b"));
+
         refused("publishTo", FunctionSpec.named("f").topics("a.#").publishTo("mpreg.b"));
         refused("publishTo", FunctionSpec.named("f").topics("a.#").publishTo("b.*"));
         assertThat(node.rpc.functions("f")).isEmpty();

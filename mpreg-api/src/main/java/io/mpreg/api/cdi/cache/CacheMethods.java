@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -33,12 +34,12 @@ public final class CacheMethods {
             if (method.isBridge()) {
                 continue;
             }
-            MpregCached keeping = annotated.getAnnotation(MpregCached.class);
+            MpregCached keeping = Annotations.read(annotated, MpregCached.class);
             if (keeping != null) {
                 region(MpregCached.class, method, keeping.region());
                 read(MpregCached.class, method, m -> cached.put(m, CachedMethod.of(m, keeping)));
             }
-            MpregInvalidate dropping = annotated.getAnnotation(MpregInvalidate.class);
+            MpregInvalidate dropping = Annotations.read(annotated, MpregInvalidate.class);
             if (dropping != null) {
                 region(MpregInvalidate.class, method, dropping.region());
                 read(

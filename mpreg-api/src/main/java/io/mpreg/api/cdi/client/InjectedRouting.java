@@ -5,6 +5,7 @@ import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.api.route.RoutingClient;
 import java.util.List;
+import java.util.Map;
 
 /** The routing policies of the current node. */
 record InjectedRouting(NodeTracker node) implements RoutingClient {
@@ -22,5 +23,10 @@ record InjectedRouting(NodeTracker node) implements RoutingClient {
     @Override
     public List<RoutePolicyInfo> policies() {
         return node.client().routing().policies();
+    }
+
+    @Override
+    public Map<String, Object> statistics() {
+        return node.client().routing().statistics();
     }
 }

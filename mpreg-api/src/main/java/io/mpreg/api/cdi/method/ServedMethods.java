@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -14,9 +15,11 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
@@ -97,7 +100,7 @@ public final class ServedMethods {
 
     private Optional<ServedMethod> function(
             Bean<?> bean, MethodGuard guard, AnnotatedMethod<?> annotated, Method method) {
-        MpregFunction function = annotated.getAnnotation(MpregFunction.class);
+        MpregFunction function = Annotations.read(annotated, MpregFunction.class);
         if (function == null) {
             return Optional.empty();
         }
@@ -147,10 +150,21 @@ public final class ServedMethods {
 
     private Optional<ServedMethod> subscriber(
             Bean<?> bean, MethodGuard guard, AnnotatedMethod<?> annotated, Method method) {
-        MpregSubscribe subscribe = annotated.getAnnotation(MpregSubscribe.class);
+        MpregSubscribe subscribe = Annotations.read(annotated, MpregSubscribe.class);
+        SubscriptionOptions options = Annotations.read(annotated, SubscriptionOptions.class);
         if (subscribe == null) {
+            if (options != null) {
+                problems.add(
+                        SubscriptionOptions.class,
+                        method,
+                        "the method has no @MpregSubscribe; add it");
+            }
             return Optional.empty();
         }
+        problems.check(
+                SubscriptionOptions.class,
+                method,
+                () -> DeclaredSubscription.of(subscribe, options));
         if (subscribe.value().length == 0) {
             problems.add(MpregSubscribe.class, method, "it names no pattern; add one");
         }
@@ -164,14 +178,16 @@ public final class ServedMethods {
                     "onSlow is COALESCE, which needs a keyHeader; name the header that tells"
                             + " messages apart");
         }
-        if (subscribe.onSlow() != SlowConsumerPolicy.COALESCE && !subscribe.keyHeader().isEmpty()) {
+        if (subscribe.onSlow() != SlowConsumerPolicy.COALESCE
+                && !subscribe.keyHeader().isEmpty()
+                && (options == null || options.choice() != GroupChoice.STICKY)) {
             problems.add(
                     MpregSubscribe.class,
                     method,
                     "keyHeader has no effect unless onSlow is COALESCE; set that, or remove it");
         }
         return MethodSignature.ofReceiver(MpregSubscribe.class, Message.class, method, problems)
-                .map(signature -> new SubscriberMethod(bean, guard, signature, subscribe));
+                .map(signature -> new SubscriberMethod(bean, guard, signature, subscribe, options));
     }
 
     private Optional<ServedMethod> consumer(
@@ -180,7 +196,7 @@ public final class ServedMethods {
             AnnotatedType<?> type,
             AnnotatedMethod<?> annotated,
             Method method) {
-        MpregConsumer consumer = annotated.getAnnotation(MpregConsumer.class);
+        MpregConsumer consumer = Annotations.read(annotated, MpregConsumer.class);
         if (consumer == null) {
             if (annotated.isAnnotationPresent(MpregReplicas.class)) {
                 problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
@@ -201,7 +217,7 @@ public final class ServedMethods {
                 () ->
                         queues.add(
                                 consumer,
-                                annotated.getAnnotation(MpregReplicas.class),
+                                Annotations.read(annotated, MpregReplicas.class),
                                 DefinitionErrors.name(method)));
         if (consumer.concurrency() < 1) {
             problems.add(

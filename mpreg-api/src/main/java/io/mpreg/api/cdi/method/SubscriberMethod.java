@@ -8,30 +8,26 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
-import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Subscription;
+import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.enterprise.inject.spi.Bean;
+import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregSubscribe}. */
 record SubscriberMethod(
-        Bean<?> bean, MethodGuard guard, MethodSignature signature, MpregSubscribe annotation)
+        Bean<?> bean,
+        MethodGuard guard,
+        MethodSignature signature,
+        MpregSubscribe annotation,
+        @Nullable SubscriptionOptions options)
         implements ServedMethod {
 
     @Override
     public TrackedRegistration<Subscription> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
-        SubscriptionSpec policy =
-                SubscriptionSpec.of(annotation.value()).onSlow(annotation.onSlow());
-        SubscriptionSpec plain =
-                annotation.keyHeader().isEmpty()
-                        ? policy
-                        : policy.keyHeader(annotation.keyHeader());
-        SubscriptionSpec spec =
-                annotation.group().isEmpty()
-                        ? plain
-                        : plain.group(annotation.group(), GroupChoice.ROUND_ROBIN);
+        SubscriptionSpec spec = DeclaredSubscription.of(annotation, options);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "subscriber "

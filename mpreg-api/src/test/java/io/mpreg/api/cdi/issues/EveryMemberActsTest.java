@@ -24,8 +24,11 @@ import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.transaction.DeferredOperation;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
@@ -58,31 +61,28 @@ class EveryMemberActsTest {
 
     /** Values for members that do not accept an arbitrary name. */
     private static final Map<String, Object> VALUES =
-            Map.of(
-                    "version",
-                    "2",
-                    "ackTimeout",
-                    "5s",
-                    "backoff",
-                    "5s",
-                    "dedupeWindow",
-                    "5s",
-                    "maxRunTime",
-                    "5s",
-                    "maxDepth",
-                    5,
-                    "cacheFor",
-                    "5s",
-                    "ttl",
-                    "5s",
-                    "timeout",
-                    "5s",
-                    "onSlow",
-                    SlowConsumerPolicy.DROP_NEWEST);
+            Map.ofEntries(
+                    Map.entry("version", "2"),
+                    Map.entry("ackTimeout", "5s"),
+                    Map.entry("backoff", "5s"),
+                    Map.entry("dedupeWindow", "5s"),
+                    Map.entry("maxRunTime", "5s"),
+                    Map.entry("cacheFor", "5s"),
+                    Map.entry("ttl", "5s"),
+                    Map.entry("timeout", "5s"),
+                    Map.entry("backlog", "5s"),
+                    Map.entry("maxDepth", 5),
+                    Map.entry("filter", new String[] {"a=b"}),
+                    Map.entry("choice", GroupChoice.LEAST_LOADED),
+                    Map.entry("onSlow", SlowConsumerPolicy.DROP_NEWEST));
 
     /** The settings that a member requires in order to be valid. */
     private static final Map<String, Map<String, Object>> REQUIRES =
             Map.of(
+                    "persistent",
+                    Map.of("durable", "d"),
+                    "durable",
+                    Map.of("durable", "d"),
                     "cacheTags",
                     Map.of("cacheFor", "5s"),
                     "publishTo",
@@ -123,6 +123,12 @@ class EveryMemberActsTest {
                     }
                 } else if (name.equals("run") && !(annotation instanceof MpregTransactions)) {
                     method.add(annotation);
+                    if (annotation instanceof SubscriptionOptions options) {
+                        method.add(
+                                annotation(
+                                        MpregSubscribe.class,
+                                        Map.of("group", options.durable().isEmpty() ? "g" : "")));
+                    }
                 }
             }
         }

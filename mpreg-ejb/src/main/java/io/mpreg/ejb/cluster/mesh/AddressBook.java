@@ -25,12 +25,13 @@ final class AddressBook {
 
     private static final long RETRY = Duration.ofMillis(250).toNanos();
     private static final long MAX_RETRY = Duration.ofSeconds(1).toNanos();
-    private static final long AFTER_GOODBYE = Duration.ofSeconds(5).toNanos();
+
     private static final long RECHECK = Duration.ofSeconds(10).toNanos();
     private static final long FORGET = Duration.ofMinutes(10).toNanos();
 
     private final Clock clock;
     private final PeerIdentity self;
+    private final Duration redialDelay;
     private final Map<Seed, Entry> entries = new HashMap<>();
     private long lastRecheck;
 
@@ -50,7 +51,8 @@ final class AddressBook {
         }
     }
 
-    AddressBook(Clock clock, PeerIdentity self) {
+    AddressBook(Clock clock, PeerIdentity self, Duration redialDelay) {
+        this.redialDelay = redialDelay;
         this.clock = clock;
         this.self = self;
         this.lastRecheck = clock.nanos();
@@ -130,7 +132,7 @@ final class AddressBook {
     synchronized void hasLeft(Member member) {
         for (Entry entry : entries.values()) {
             if (member.equals(entry.member)) {
-                entry.due = clock.nanos() + AFTER_GOODBYE;
+                entry.due = clock.nanos() + redialDelay.toNanos();
             }
         }
     }

@@ -71,11 +71,11 @@ public final class Mesh {
         void left(Member member);
     }
 
-    public Mesh(MeshContext context, List<SeedSource> sources) {
+    public Mesh(MeshContext context, List<SeedSource> sources, Duration redialDelay) {
         this.context = context;
         log = new MeshLog(context.platform().clock(), context.failureTimeout());
         peers = new PeerTable(context.self());
-        book = new AddressBook(context.platform().clock(), context.self());
+        book = new AddressBook(context.platform().clock(), context.self(), redialDelay);
         dialler = new MeshDialler(context, log, peers, book, sources, inbound);
     }
 

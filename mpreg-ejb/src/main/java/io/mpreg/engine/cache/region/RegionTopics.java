@@ -3,21 +3,15 @@ package io.mpreg.engine.cache.region;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.KeyRef;
-import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.mpreg.wire.name.SegmentEscape;
 import java.util.EnumMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 
 /** The topics that a region publishes on. */
 public final class RegionTopics {
-
-    private static final int MAX_SEGMENT_BYTES = 600;
 
     private final String segment;
     private final Map<CacheEvent, CacheTopic> events = new EnumMap<>(CacheEvent.class);
@@ -74,18 +68,6 @@ public final class RegionTopics {
 
     /** Percent-escapes a text into one topic segment, or uses its digest if that is too long. */
     public static String segment(String text) {
-        String escaped = Escape.segment(text);
-        return escaped.getBytes(StandardCharsets.UTF_8).length <= MAX_SEGMENT_BYTES
-                ? escaped
-                : "%sha256=" + digest(text);
-    }
-
-    private static String digest(String text) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(sha.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return SegmentEscape.bounded(text);
     }
 }

@@ -1,7 +1,9 @@
 package io.mpreg.engine.cache.spi;
 
+import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -30,6 +32,17 @@ public record InvalidationTrigger(TopicPattern on, String region, Invalidation i
         return Stream.concat(Stream.of("any"), Stream.of(on.value().split("\\.")))
                 .filter(id -> !id.equals("*") && !id.equals("#"))
                 .anyMatch(id -> matches("completed", id) || matches("failed", id));
+    }
+
+    /**
+     * Returns the patterns to listen on. One without wildcards also stands for the successful calls
+     * of the function with that name.
+     */
+    public List<TopicPattern> patterns() {
+        return Taxonomy.RPC_FUNCTION_COMPLETED
+                .topicIfValid(on.value())
+                .map(topic -> List.of(on, TopicPattern.of(topic.value())))
+                .orElse(List.of(on));
     }
 
     private boolean matches(String end, String id) {

@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.Demand;
@@ -249,6 +250,7 @@ final class Fanout implements Forwarder {
                         } else {
                             Stop stop = stop(node);
                             stop.groups = with(stop.groups, name);
+                            stop.stores |= name.startsWith(Permissions.FUNCTION_GROUP);
                         }
                     });
         }

@@ -5,6 +5,7 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.topic.MessageListener;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
@@ -13,6 +14,7 @@ import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.event.ExchangeEvents;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
+import io.mpreg.engine.pubsub.spi.StoringListener;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.rpc.CallDenial;
@@ -69,6 +71,40 @@ public final class ListenerAdapter {
 
     private static @Nullable BatchedListener batched(MessageListener<?> listener) {
         return listener instanceof BatchedListener recipient ? recipient : null;
+    }
+
+    /**
+     * Gives a guaranteed message to a listener that stores it; returns false for any other
+     * listener.
+     */
+    boolean store(UnifiedMessage message) {
+        if (!(batched instanceof StoringListener storing)) {
+            return false;
+        }
+        CompletableFuture<StorageReport> report = new CompletableFuture<>();
+        StorageOutcomes outcomes = shared.sequencer.isHeld() ? shared.outcomes() : null;
+        if (outcomes != null) {
+            outcomes.expect(report);
+        }
+        shared.sequencer.defer(
+                () -> {
+                    DeliveryRecorder deliveries = new DeliveryRecorder(shared.events);
+                    deliveries.begin(1);
+                    deliveries.add(message, false, Map.of("subscription", id));
+                    deliveries.end();
+                    storing.store(message)
+                            .whenComplete(
+                                    (done, refusal) ->
+                                            report.complete(
+                                                    refusal == null
+                                                            ? StorageReport.NOTHING
+                                                            : StorageReport.failed(
+                                                                    shared.node.node(),
+                                                                    (MpregException)
+                                                                            Futures.unwrap(
+                                                                                    refusal))));
+                });
+        return true;
     }
 
     Executor executor() {

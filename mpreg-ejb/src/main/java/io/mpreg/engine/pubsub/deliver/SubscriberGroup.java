@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.deliver;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.pubsub.event.DropRun;
@@ -129,6 +130,9 @@ public final class SubscriberGroup implements RouteReceiver {
             if (chosen == null) {
                 break;
             }
+            if (message.guarantee() != Guarantee.FIRE_AND_FORGET && stores(chosen, message)) {
+                return OfferResult.TAKEN;
+            }
             OfferResult offered = chosen.offer(message, insist && isSticky(message));
             if (offered == OfferResult.TAKEN) {
                 return offered;
@@ -148,6 +152,14 @@ public final class SubscriberGroup implements RouteReceiver {
         return insist || (mayDrop && full.terms().onSlow() != SlowConsumerPolicy.BLOCK)
                 ? full.offer(message, true)
                 : OfferResult.FULL;
+    }
+
+    private static boolean stores(Subscriber member, UnifiedMessage message) {
+        ListenerAdapter listener = member.listener();
+        return listener != null
+                && !member.isEnded()
+                && !message.topic().isControl()
+                && listener.store(message);
     }
 
     private boolean isSticky(UnifiedMessage message) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.spi;
 
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -22,6 +23,7 @@ import java.util.Objects;
  * @param dropLedger the number of recent drops that are remembered
  * @param quietTime the time that ending a subscription waits for a running listener
  * @param dedupeWindow the time that the id of an EXACTLY_ONCE publication is remembered
+ * @param onSlow the policy of subscriptions that choose none
  */
 public record PubSubSettings(
         int maxSubscriptions,
@@ -38,7 +40,8 @@ public record PubSubSettings(
         Durability durability,
         int dropLedger,
         Duration quietTime,
-        Duration dedupeWindow) {
+        Duration dedupeWindow,
+        SlowConsumerPolicy onSlow) {
 
     private static final Duration WINDOW = Duration.ofMinutes(5);
 
@@ -58,6 +61,42 @@ public record PubSubSettings(
         atLeast("dropLedger", dropLedger, 1);
         notNegative("quietTime", quietTime);
         notNegative("dedupeWindow", dedupeWindow);
+    }
+
+    /** Creates settings with the default policy for slow subscribers. */
+    public PubSubSettings(
+            int maxSubscriptions,
+            int maxPatterns,
+            int buffer,
+            long bufferBytes,
+            Duration blockTime,
+            Duration backlogTime,
+            int backlogMessages,
+            long backlogBytes,
+            int durableMessages,
+            long durableBytes,
+            Duration durableTime,
+            Durability durability,
+            int dropLedger,
+            Duration quietTime,
+            Duration dedupeWindow) {
+        this(
+                maxSubscriptions,
+                maxPatterns,
+                buffer,
+                bufferBytes,
+                blockTime,
+                backlogTime,
+                backlogMessages,
+                backlogBytes,
+                durableMessages,
+                durableBytes,
+                durableTime,
+                durability,
+                dropLedger,
+                quietTime,
+                dedupeWindow,
+                SlowConsumerPolicy.DROP_OLDEST);
     }
 
     /** Creates settings with the default deduplication window. */
@@ -160,6 +199,7 @@ public record PubSubSettings(
         int dropLedger;
         Duration quietTime;
         Duration dedupeWindow;
+        SlowConsumerPolicy onSlow;
 
         Draft(PubSubSettings from) {
             maxSubscriptions = from.maxSubscriptions;
@@ -177,6 +217,7 @@ public record PubSubSettings(
             dropLedger = from.dropLedger;
             quietTime = from.quietTime;
             dedupeWindow = from.dedupeWindow;
+            onSlow = from.onSlow;
         }
 
         PubSubSettings build() {
@@ -195,7 +236,8 @@ public record PubSubSettings(
                     durability,
                     dropLedger,
                     quietTime,
-                    dedupeWindow);
+                    dedupeWindow,
+                    onSlow);
         }
     }
 }

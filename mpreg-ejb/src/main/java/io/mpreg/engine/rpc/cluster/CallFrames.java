@@ -1,15 +1,21 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.provider.Measurement;
 import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The frames of an attempt on another node. Each begins with the number that the calling node gave
@@ -23,6 +29,8 @@ final class CallFrames {
 
     private static final int REPEATABLE = 1;
     private static final int ACCEPTS_CACHED = 2;
+    private static final int MEASURED = 4;
+    private static final int HAS_HEADERS = 8;
 
     private static final int RETURNED = 0;
     private static final int RAISED = 1;
@@ -41,12 +49,15 @@ final class CallFrames {
      */
     record Invoke(long number, String provider, Invocation invocation) {
         BinaryWriter write(long now) {
+            boolean hasHeaders = !invocation.headers().values().isEmpty();
             BinaryWriter out =
                     begin(number)
                             .text(provider)
                             .octet(
                                     (invocation.repeatable() ? REPEATABLE : 0)
-                                            | (invocation.acceptsCached() ? ACCEPTS_CACHED : 0))
+                                            | (invocation.acceptsCached() ? ACCEPTS_CACHED : 0)
+                                            | (invocation.measured() ? MEASURED : 0)
+                                            | (hasHeaders ? HAS_HEADERS : 0))
                             .octet(invocation.priority().ordinal())
                             .number(Math.max(0, invocation.deadline() - now))
                             .text(invocation.requestId())
@@ -58,6 +69,9 @@ final class CallFrames {
             invocation.roles().forEach(out::text);
             Arguments.positional(out, invocation.args());
             Arguments.named(out, invocation.kwargs());
+            if (hasHeaders) {
+                out.headers(invocation.headers());
+            }
             return out.end();
         }
 
@@ -82,7 +96,9 @@ final class CallFrames {
                             Arguments.positional(in),
                             Arguments.named(in),
                             priority,
-                            deadline));
+                            deadline,
+                            (flags & HAS_HEADERS) != 0 ? in.headers() : Headers.NONE,
+                            (flags & MEASURED) != 0));
         }
 
         private static Set<String> roles(BinaryReader in) {
@@ -99,13 +115,27 @@ final class CallFrames {
      *
      * @param load the attempts that the provider still has, from all nodes
      */
-    record End(long number, int load, AttemptEnd end) {
+    record End(long number, int load, AttemptEnd end, @Nullable Measurement measurement) {
+
+        End(long number, int load, AttemptEnd end) {
+            this(number, load, end, null);
+        }
+
         BinaryWriter write() {
             BinaryWriter out = begin(number).number(load);
             if (end instanceof AttemptEnd.Returned returned) {
                 Arguments.value(out.octet(RETURNED), returned.value());
             } else {
                 out.octet(kind()).text(end.outcome().error().orElseThrow().message());
+            }
+            if (measurement != null) {
+                Optional<CommandOutcome.Usage> usage = measurement.usage();
+                // Zero stands for an absent figure.
+                out.octet(MEASURED)
+                        .number(measurement.queuedNanos())
+                        .number(measurement.ranNanos())
+                        .number(usage.map(used -> Math.round(used.cpuMs() * 1e6) + 1).orElse(0L))
+                        .number(usage.map(used -> used.allocatedBytes().orElse(-1) + 1).orElse(0L));
             }
             return out.end();
         }
@@ -133,7 +163,29 @@ final class CallFrames {
                         case DENIED -> new AttemptEnd.Denied(in.text());
                         default -> new AttemptEnd.Raised(in.text());
                     };
-            return new End(number, load, end);
+            return new End(
+                    number,
+                    load,
+                    end,
+                    in.hasMoreFields() && in.octet() == MEASURED ? readMeasurement(in) : null);
+        }
+
+        private static Measurement readMeasurement(BinaryReader in) {
+            long queued = in.number();
+            long ran = in.number();
+            long cpu = in.number() - 1;
+            long bytes = in.number() - 1;
+            return new Measurement(
+                    queued,
+                    ran,
+                    cpu < 0
+                            ? Optional.empty()
+                            : Optional.of(
+                                    new CommandOutcome.Usage(
+                                            cpu / 1e6,
+                                            bytes < 0
+                                                    ? OptionalLong.empty()
+                                                    : OptionalLong.of(bytes))));
         }
     }
 

@@ -255,7 +255,10 @@ final class IncomingCalls {
         @Override
         public BinaryWriter encode() {
             return new CallFrames.End(
-                            key.number(), provider.outstanding(), Objects.requireNonNull(result))
+                            key.number(),
+                            provider.outstanding(),
+                            Objects.requireNonNull(result),
+                            attempt.measurement())
                     .write();
         }
 

@@ -55,6 +55,9 @@ final class OutgoingCalls {
         Call call = open.get(frame.number());
         if (call != null && call.isAt(from) && call.close()) {
             call.provider.reported(frame.load());
+            if (frame.measurement() != null) {
+                call.attempt.measured(frame.measurement());
+            }
             call.attempt.end(frame.end());
         }
     }

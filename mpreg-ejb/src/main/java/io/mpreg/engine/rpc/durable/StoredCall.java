@@ -112,6 +112,7 @@ record StoredCall(
         object.put("guarantee", publication.guarantee().name());
         object.put("messageId", publication.messageId().toString());
         object.put("caller", CallerForm.of(publication.by()));
+        object.put("headers", publication.headers().values());
         return object;
     }
 
@@ -120,7 +121,8 @@ record StoredCall(
                 object.text("topic"),
                 object.choice("guarantee", Guarantee.class, Guarantee.AT_LEAST_ONCE),
                 object.ulid("messageId"),
-                CallerForm.caller(object.object("caller")));
+                CallerForm.caller(object.object("caller")),
+                object.headers());
     }
 
     private static String digest(byte[] commands) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.provider;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to run a command at a provider.
@@ -29,6 +30,7 @@ public final class Attempt {
     private final Object lock = new Object();
     private final List<Runnable> cancelActions = new ArrayList<>(1);
     private volatile State state = State.OPEN;
+    private volatile @Nullable Measurement measurement;
 
     public Attempt(Invocation invocation, Listener listener) {
         this.invocation = invocation;
@@ -95,5 +97,15 @@ public final class Attempt {
         if (state == State.OPEN) {
             listener.progressed(percent, step);
         }
+    }
+
+    /** Records the provider's measurement, before the attempt ends. */
+    public void measured(Measurement taken) {
+        measurement = taken;
+    }
+
+    /** Returns the provider's measurement; null if there is none. */
+    public @Nullable Measurement measurement() {
+        return measurement;
     }
 }

@@ -2,13 +2,18 @@ package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.rpc.spi.RelayedCall;
+import io.mpreg.wire.rpc.CallScope;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
@@ -24,13 +29,17 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** A local function's view of an attempt. */
-final class FunctionContext implements RpcContext {
+final class FunctionContext implements RpcContext, RelayedCall {
 
     private static final Logger LOG = System.getLogger(FunctionContext.class.getName());
 
     private final LocalProvider provider;
     private final Attempt attempt;
     private final Invocation invocation;
+
+    // Guarded by this.
+    private boolean relayed;
+    private Optional<CommandOutcome.Usage> usage = Optional.empty();
 
     FunctionContext(LocalProvider provider, Attempt attempt) {
         this.provider = provider;
@@ -186,5 +195,41 @@ final class FunctionContext implements RpcContext {
             throw MpregRequestException.field("percent", "it must be 0 to 100, was " + percent);
         }
         attempt.progress(percent, step);
+    }
+
+    @Override
+    public Headers headers() {
+        return CallScope.seenBy(provider.offer().spec(), invocation.headers());
+    }
+
+    @Override
+    public boolean hasRequestHeaders() {
+        return !invocation.headers().values().isEmpty();
+    }
+
+    @Override
+    public boolean wantsUsage() {
+        return invocation.measured() && provider.owner().caller().origin() != Caller.Origin.REMOTE;
+    }
+
+    @Override
+    public void relayed(Optional<CommandOutcome.Usage> reported) {
+        if (invocation.measured()) {
+            synchronized (this) {
+                relayed = true;
+                usage = reported;
+            }
+        }
+    }
+
+    /** Records the usage of the invoking thread, unless the function runs in a client. */
+    synchronized void used(Optional<CommandOutcome.Usage> own) {
+        if (!relayed) {
+            usage = own;
+        }
+    }
+
+    synchronized Optional<CommandOutcome.Usage> usage() {
+        return usage;
     }
 }

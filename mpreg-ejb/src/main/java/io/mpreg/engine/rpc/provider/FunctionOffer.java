@@ -55,17 +55,6 @@ public record FunctionOffer(FunctionSpec spec, String functionId, Version versio
                         throw MpregRequestException.field(
                                 "publishTo", "only the node publishes below 'mpreg.'");
                     }
-                    for (TopicPattern pattern : patterns) {
-                        if (pattern.matches(topic)) {
-                            throw MpregRequestException.field(
-                                    "publishTo",
-                                    "its own result would call it again: '"
-                                            + pattern
-                                            + "' matches '"
-                                            + topic
-                                            + "'");
-                        }
-                    }
                 });
     }
 

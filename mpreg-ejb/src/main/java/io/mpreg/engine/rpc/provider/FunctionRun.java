@@ -5,16 +5,20 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.CallScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a function on its owner's executor. */
@@ -30,10 +34,16 @@ final class FunctionRun implements Runnable {
     private final Consumer<AttemptEnd> ended;
     private final AtomicBoolean slotReleased = new AtomicBoolean();
 
+    // Set for a measured invocation only.
+    private final long queuedAt;
+    private long startedAt;
+    private @Nullable FunctionContext measured;
+
     FunctionRun(LocalProvider provider, Attempt attempt, Consumer<AttemptEnd> ended) {
         this.provider = provider;
         this.attempt = attempt;
         this.ended = ended;
+        this.queuedAt = attempt.invocation().measured() ? provider.clock().nanos() : 0;
     }
 
     Attempt attempt() {
@@ -110,9 +120,13 @@ final class FunctionRun implements Runnable {
             return LocalProvider.UNREGISTERED;
         }
         Object result;
-        Object before = Correlation.enter(attempt.invocation().correlationId());
+        FunctionContext context = new FunctionContext(provider, attempt);
+        Object before = Correlation.enter(CallScope.of(context.correlationId(), context.headers()));
         try {
-            result = provider.handler().invoke(new FunctionContext(provider, attempt));
+            result =
+                    attempt.invocation().measured()
+                            ? measure(context)
+                            : provider.handler().invoke(context);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failure(e);
@@ -131,7 +145,25 @@ final class FunctionRun implements Runnable {
         return encode(result);
     }
 
+    private @Nullable Object measure(FunctionContext context) throws Exception {
+        Supplier<Optional<CommandOutcome.Usage>> meter = provider.clock().threadUsage();
+        measured = context;
+        startedAt = provider.clock().nanos();
+        try {
+            return provider.handler().invoke(context);
+        } finally {
+            context.used(meter.get());
+        }
+    }
+
     private void finish(AttemptEnd end) {
+        if (measured != null) {
+            attempt.measured(
+                    new Measurement(
+                            startedAt - queuedAt,
+                            provider.clock().nanos() - startedAt,
+                            measured.usage()));
+        }
         releaseSlot();
         ended.accept(end);
     }

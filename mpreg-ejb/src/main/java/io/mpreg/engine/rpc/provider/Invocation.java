@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.provider;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import java.util.List;
@@ -21,6 +22,8 @@ import java.util.Set;
  * @param kwargs the named arguments
  * @param priority the rank among waiting calls
  * @param deadline the time of the timeout, in nanoseconds of the monotonic clock
+ * @param headers the request's headers
+ * @param measured whether the provider reports a {@link Measurement}
  */
 public record Invocation(
         String requestId,
@@ -34,7 +37,40 @@ public record Invocation(
         List<Payload> args,
         Map<String, Payload> kwargs,
         Priority priority,
-        long deadline) {
+        long deadline,
+        Headers headers,
+        boolean measured) {
+
+    /** Creates an unmeasured invocation without headers. */
+    public Invocation(
+            String requestId,
+            String command,
+            String function,
+            String correlationId,
+            String principal,
+            Set<String> roles,
+            boolean repeatable,
+            boolean acceptsCached,
+            List<Payload> args,
+            Map<String, Payload> kwargs,
+            Priority priority,
+            long deadline) {
+        this(
+                requestId,
+                command,
+                function,
+                correlationId,
+                principal,
+                roles,
+                repeatable,
+                acceptsCached,
+                args,
+                kwargs,
+                priority,
+                deadline,
+                Headers.NONE,
+                false);
+    }
 
     /** Returns the idempotency key, which is the same for all attempts of a command. */
     String key() {

@@ -1,7 +1,9 @@
 package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.RpcPlan;
+import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.Target;
@@ -11,6 +13,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -43,9 +46,9 @@ public final class ProviderSelector {
 
     /** Returns the best untried provider, if any. */
     public Optional<Provider> choose(
-            CommandPlan.Requirements required, Collection<Provider> tried) {
+            CommandPlan.Requirements required, Priority priority, Collection<Provider> tried) {
         List<Provider> best = new ArrayList<>(2);
-        for (Provider provider : registered(required)) {
+        for (Provider provider : registered(required, priority)) {
             if (tried.contains(provider) || mismatch(required, provider).isPresent()) {
                 continue;
             }
@@ -84,11 +87,12 @@ public final class ProviderSelector {
         return provider.cluster().equals(here.cluster()) ? 1 : 2;
     }
 
-    private List<Provider> registered(CommandPlan.Requirements required) {
+    private List<Provider> registered(CommandPlan.Requirements required, Priority priority) {
         if (required.topic().isEmpty()) {
             return List.of();
         }
-        List<Target> targets = router.route(required.topic().get(), MessageKind.RPC).targets();
+        List<Target> targets =
+                router.route(required.topic().get(), MessageKind.RPC, priority).targets();
         List<Provider> found = new ArrayList<>(targets.size());
         for (Target target : targets) {
             if (target.interest() instanceof Provider provider) {
@@ -144,13 +148,25 @@ public final class ProviderSelector {
     }
 
     /** Lists every provider of the function, with the reason why it fits or not. */
-    public List<RpcPlan.Candidate> candidates(CommandPlan.Requirements required) {
-        List<Provider> sorted = new ArrayList<>(registered(required));
+    public List<RpcPlan.Candidate> candidates(
+            CommandPlan.Requirements required, Priority priority) {
+        List<Provider> sorted = new ArrayList<>(registered(required, priority));
         sorted.sort(Collections.reverseOrder(this::compare));
+        Map<Interest, String> excluded =
+                required.topic()
+                        .map(topic -> router.excludedByPolicy(topic, MessageKind.RPC, priority))
+                        .orElse(Map.of());
+        for (Interest interest : excluded.keySet()) {
+            if (interest instanceof Provider provider) {
+                sorted.add(provider);
+            }
+        }
         return sorted.stream()
                 .map(
                         provider -> {
-                            Optional<String> mismatch = mismatch(required, provider);
+                            Optional<String> mismatch =
+                                    mismatch(required, provider)
+                                            .or(() -> Optional.ofNullable(excluded.get(provider)));
                             return new RpcPlan.Candidate(
                                     provider.id(),
                                     provider.node(),
@@ -165,8 +181,8 @@ public final class ProviderSelector {
                 .toList();
     }
 
-    public String noProviderMessage(CommandPlan.Requirements required) {
-        List<RpcPlan.Candidate> candidates = candidates(required);
+    public String noProviderMessage(CommandPlan.Requirements required, Priority priority) {
+        List<RpcPlan.Candidate> candidates = candidates(required, priority);
         if (!candidates.isEmpty()) {
             StringBuilder text =
                     new StringBuilder("no provider of '" + required.function() + "' fits:");

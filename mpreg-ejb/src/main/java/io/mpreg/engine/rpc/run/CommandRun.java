@@ -15,15 +15,18 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.provider.Measurement;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +78,8 @@ final class CommandRun implements Attempt.Listener {
     private volatile @Nullable Progress progress;
 
     private boolean started;
+    private boolean cached;
+    private int sampleWeight;
     private long startedAt;
     private long endedAt;
     private @Nullable Provider provider;
@@ -98,6 +103,10 @@ final class CommandRun implements Attempt.Listener {
     void start(CallArguments arguments, long now) {
         RequestIdentity identity = owner.identity;
         long deadline = scheduleTimeout(now);
+        sampleWeight =
+                owner.request.summary()
+                        ? 1
+                        : services.meters().sample(plan.requirements().function(), now);
         tryNextProvider(
                 new Invocation(
                         identity.requestId(),
@@ -111,7 +120,9 @@ final class CommandRun implements Attempt.Listener {
                         arguments.args(),
                         arguments.kwargs(),
                         owner.request.priority(),
-                        deadline),
+                        deadline,
+                        owner.headers,
+                        sampleWeight > 0),
                 null);
         if (isEnded()) {
             // A cancellation may have come before the timer existed.
@@ -122,7 +133,8 @@ final class CommandRun implements Attempt.Listener {
     private void tryNextProvider(Invocation invocation, @Nullable CommandEnd lastFailure) {
         Optional<Provider> next =
                 attempts() < services.settings().maxAttempts()
-                        ? services.selector().choose(plan.requirements(), tried)
+                        ? services.selector()
+                                .choose(plan.requirements(), invocation.priority(), tried)
                         : Optional.empty();
         if (next.isPresent()) {
             invoke(next.get(), invocation);
@@ -132,7 +144,9 @@ final class CommandRun implements Attempt.Listener {
             end(
                     new CommandEnd.Failed(
                             ErrorCode.UNKNOWN_FUNCTION,
-                            services.selector().noProviderMessage(plan.requirements())));
+                            services.selector()
+                                    .noProviderMessage(
+                                            plan.requirements(), invocation.priority())));
         }
     }
 
@@ -218,15 +232,39 @@ final class CommandRun implements Attempt.Listener {
         outcome = end;
         release();
         if (started) {
-            long ran = endedAt - startedAt;
-            Objects.requireNonNull(meter).ended(end.succeeded(), ran, startedAt - owner.acceptedAt);
-            services.host().router().measured(TrafficClass.RPC, ran / NANOS_PER_MILLI);
+            count(Objects.requireNonNull(meter), end);
         }
         if (owner.request.progress()) {
             services.recent().ended(progress(endedAt), owner.caller.caller().owner());
         }
         owner.events.commandEnded(this, end);
+        if (started && !cached) {
+            TopicName topic =
+                    services.meters()
+                            .topics(Objects.requireNonNull(meter), plan.requirements().function())
+                            .wanted(end.succeeded());
+            if (topic != null) {
+                owner.events.functionEnded(topic, this, end);
+            }
+        }
         owner.commandEnded(this, end);
+    }
+
+    private void count(FunctionMeter counts, CommandEnd end) {
+        long ran = endedAt - startedAt;
+        long waited = startedAt - owner.acceptedAt;
+        counts.ended(end.succeeded(), ran, waited);
+        if (end.succeeded() && !cached) {
+            counts.succeeded(ran);
+        }
+        if (serial != null) {
+            counts.costs().resolved(plan);
+        }
+        Measurement taken = measurement();
+        if (taken != null) {
+            counts.costs().add(taken, sampleWeight, waited, ran);
+        }
+        services.host().router().measured(TrafficClass.RPC, ran / NANOS_PER_MILLI);
     }
 
     /** Ends the command without an outcome, after an internal error of its request. */
@@ -307,6 +345,7 @@ final class CommandRun implements Attempt.Listener {
             reservation = cache.reserve(key, rules.get()).orElse(null);
             return false;
         }
+        this.cached = true;
         end(new CommandEnd.Succeeded(cached.get()));
         return true;
     }
@@ -338,7 +377,44 @@ final class CommandRun implements Attempt.Listener {
         }
     }
 
+    /** Counts an event about this command. */
+    void published() {
+        if (meter != null) {
+            meter.costs().published();
+        }
+    }
+
+    /** Returns the expected running time, from the function's earlier calls. */
+    OptionalDouble estimatedMs() {
+        FunctionMeter known = meter;
+        return known == null ? OptionalDouble.empty() : known.estimatedMs();
+    }
+
+    /**
+     * Returns the expected remaining time; the function's own percentage counts once it is above 0.
+     */
+    OptionalDouble estimatedLeftMs(long now) {
+        Progress latest = progress;
+        OptionalDouble total =
+                latest == null || latest.percent() == 0
+                        ? estimatedMs()
+                        : OptionalDouble.of(
+                                (latest.nanos() - startedAt)
+                                        / NANOS_PER_MILLI
+                                        * 100
+                                        / latest.percent());
+        return total.isPresent() && isRunning()
+                ? OptionalDouble.of(
+                        Math.max(0, total.getAsDouble() - (now - startedAt) / NANOS_PER_MILLI))
+                : OptionalDouble.empty();
+    }
+
     // ---- queries
+
+    @Nullable Measurement measurement() {
+        Attempt last = attempt;
+        return last == null ? null : last.measurement();
+    }
 
     CommandPlan plan() {
         return plan;
@@ -391,7 +467,8 @@ final class CommandRun implements Attempt.Listener {
                 Optional.ofNullable(ended).map(CommandEnd::status),
                 latest == null ? 0 : latest.percent(),
                 latest == null ? "" : latest.step(),
-                started ? ((ended == null ? now : endedAt) - startedAt) / NANOS_PER_MILLI : 0);
+                started ? ((ended == null ? now : endedAt) - startedAt) / NANOS_PER_MILLI : 0,
+                estimatedLeftMs(now));
     }
 
     /** Returns the outcome in the caller's form. */
@@ -407,6 +484,9 @@ final class CommandRun implements Attempt.Listener {
                 node(),
                 attempts(),
                 started ? (endedAt - startedAt) / NANOS_PER_MILLI : 0,
-                (start - owner.acceptedAt) / NANOS_PER_MILLI);
+                (start - owner.acceptedAt) / NANOS_PER_MILLI,
+                owner.request.summary()
+                        ? Optional.ofNullable(measurement()).flatMap(Measurement::usage)
+                        : Optional.empty());
     }
 }

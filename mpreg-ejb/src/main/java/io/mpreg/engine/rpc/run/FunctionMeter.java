@@ -4,9 +4,11 @@ import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.time.DurationHistogram;
+import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The call counts and latencies of one function.
@@ -24,6 +26,40 @@ final class FunctionMeter {
     private final LongAdder nanos = new LongAdder();
     private final LongAdder waitNanos = new LongAdder();
     private final ConcurrentHistogram micros = new ConcurrentHistogram(1, HIGHEST_MICROS, DIGITS);
+
+    private final CostMeter costs = new CostMeter();
+    private final @Nullable FunctionTopics topics;
+
+    /**
+     * The weighted mean of recent successful runs; negative before the first. A race loses one run.
+     */
+    private float typicalMs = -1;
+
+    /** Creates a meter; one that several functions share has no topics, and makes no estimates. */
+    FunctionMeter(@Nullable FunctionTopics topics) {
+        this.topics = topics;
+    }
+
+    CostMeter costs() {
+        return costs;
+    }
+
+    @Nullable FunctionTopics topics() {
+        return topics;
+    }
+
+    /** Records the time of a successful call that was not answered from the cache. */
+    void succeeded(long ran) {
+        float before = typicalMs;
+        float millis = ran / 1e6f;
+        typicalMs = before < 0 ? millis : before + (millis - before) / 4;
+    }
+
+    OptionalDouble estimatedMs() {
+        return topics == null || typicalMs < 0
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(typicalMs);
+    }
 
     void started() {
         inFlight.incrementAndGet();
@@ -54,7 +90,8 @@ final class FunctionMeter {
                 micros.getValueAtPercentile(50) / 1e3,
                 micros.getValueAtPercentile(95) / 1e3,
                 micros.getValueAtPercentile(99) / 1e3,
-                count == 0 ? 0 : waitNanos.sum() / 1e6 / count);
+                count == 0 ? 0 : waitNanos.sum() / 1e6 / count,
+                costs.report());
     }
 
     void export(MetricSink out, String function) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.metric.Metrics;
+import io.mpreg.engine.route.Router;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,12 @@ final class FunctionMeters {
     private static final int MAX_FUNCTIONS = 1000;
 
     private final ConcurrentHashMap<String, FunctionMeter> meters = new ConcurrentHashMap<>();
-    private final FunctionMeter others = new FunctionMeter();
+    private final FunctionMeter others = new FunctionMeter(null);
+    private final Router router;
+
+    FunctionMeters(Router router) {
+        this.router = router;
+    }
 
     private FunctionMeter meter(String function) {
         FunctionMeter known = meters.get(function);
@@ -30,7 +36,22 @@ final class FunctionMeters {
         }
         return meters.size() >= MAX_FUNCTIONS
                 ? others
-                : meters.computeIfAbsent(function, name -> new FunctionMeter());
+                : meters.computeIfAbsent(
+                        function, name -> new FunctionMeter(new FunctionTopics(router, name)));
+    }
+
+    /** Returns the topics of a function, which its meter keeps if it has one of its own. */
+    FunctionTopics topics(FunctionMeter meter, String function) {
+        FunctionTopics kept = meter.topics();
+        return kept != null ? kept : new FunctionTopics(router, function);
+    }
+
+    /** Returns the weight with which a starting call is measured; 0 if it is not. */
+    int sample(String function, long now) {
+        FunctionMeter known = meters.get(function);
+        return known == null && meters.size() < MAX_FUNCTIONS
+                ? 1
+                : (known == null ? others : known).costs().sample(now);
     }
 
     /** Counts a start and returns the meter on which to record the end. */

@@ -18,6 +18,7 @@ import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -137,7 +138,7 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         }
         events.requestStarted(runs.length);
         if (request.progress()) {
-            heartbeatTimer = schedule(services.settings().progressInterval(), this::heartbeat);
+            heartbeatTimer = schedule(progressInterval(), this::heartbeat);
         }
         CompletableFuture<Void> announced =
                 reserved == null ? null : services.host().router().announced();
@@ -295,11 +296,16 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         commands().forEach(end);
     }
 
+    private Duration progressInterval() {
+        return RpcSettings.bounded(
+                request.progressOptions().every().orElse(services.settings().progressInterval()));
+    }
+
     private void heartbeat() {
         if (finished) {
             return;
         }
-        Duration interval = services.settings().progressInterval();
+        Duration interval = progressInterval();
         long silentSince = services.clock().nanos() - interval.toNanos();
         for (CommandRun run : runs) {
             run.heartbeat(silentSince);

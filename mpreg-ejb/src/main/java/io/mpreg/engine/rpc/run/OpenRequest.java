@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -33,6 +34,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     final ClientContext caller;
     final RequestIdentity identity;
     final RpcRequest request;
+    final Headers headers;
     final RequestEvents events;
     final Duration timeout;
     final long acceptedAt;
@@ -50,7 +52,8 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         this.caller = caller;
         this.identity = services.identities().apply(request, caller);
         this.request = request;
-        this.events = new RequestEvents(services, identity, request.progress());
+        this.headers = request.headers().without(Headers.PRINCIPAL).without(Headers.ROLES);
+        this.events = new RequestEvents(services, identity, request, caller);
         this.timeout = services.settings().timeoutOf(request);
         this.acceptedAt = services.clock().nanos();
         this.onEnd = onEnd;

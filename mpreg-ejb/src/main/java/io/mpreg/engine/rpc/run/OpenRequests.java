@@ -62,12 +62,13 @@ public final class OpenRequests {
                 new RequestServices(
                         host,
                         selector,
-                        new FunctionMeters(),
+                        new FunctionMeters(host.router()),
                         waits,
                         new RecentProgress(),
                         resultCache,
                         new CallTimeouts(host.platform().timers(), host.platform().clock()),
                         new CommandDetails(),
+                        new CallerTopics(),
                         this::identify);
     }
 
@@ -80,6 +81,10 @@ public final class OpenRequests {
     public RequestIdentity identify(RpcRequest request, ClientContext caller) {
         return RequestIdentity.of(
                 request, caller.caller().principal(), services.host().ulids(), idSuffix);
+    }
+
+    public CallerTopics callerTopics() {
+        return services.callerTopics();
     }
 
     public Supplier<ResultCache> resultCache() {
@@ -109,6 +114,7 @@ public final class OpenRequests {
         RpcRequest request = given.deadline().isEmpty() ? given : withinDeadline(given);
         if (SingleCall.suits(request)) {
             checkTimes(request);
+            caller.gate().admitHeaders(caller.caller(), request.headers());
             Command command = request.commands().get(0);
             CommandPlan plan = singles.plan(command);
             Optional<CallArguments> arguments = SingleCallPlanner.arguments(command, caller);
@@ -131,7 +137,10 @@ public final class OpenRequests {
                     "calls are FIRE_AND_FORGET or AT_LEAST_ONCE, not " + request.delivery());
         }
         checkTimes(request);
-        return GraphBuilder.of(services.settings(), request.commands(), caller);
+        caller.gate().admitHeaders(caller.caller(), request.headers());
+        Graph graph = GraphBuilder.of(services.settings(), request.commands(), caller);
+        ProgressTerms.of(request, caller).authorize(graph, caller);
+        return graph;
     }
 
     private static void checkTimes(RpcRequest request) {
@@ -216,7 +225,9 @@ public final class OpenRequests {
                         .toList();
         Map<String, List<RpcPlan.Candidate>> candidates = new LinkedHashMap<>();
         for (CommandPlan plan : graph.commands()) {
-            candidates.put(plan.name(), services.selector().candidates(plan.requirements()));
+            candidates.put(
+                    plan.name(),
+                    services.selector().candidates(plan.requirements(), request.priority()));
         }
         return new RpcPlan(levels, candidates);
     }

@@ -3,10 +3,13 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.LevelResult;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.topic.TopicName;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +30,17 @@ final class RequestEvents {
     private final ProgressPublisher topics;
     private final boolean progress;
 
-    RequestEvents(RequestServices services, RequestIdentity identity, boolean progress) {
+    RequestEvents(
+            RequestServices services,
+            RequestIdentity identity,
+            RpcRequest request,
+            ClientContext caller) {
         this.monitor = services.host().monitor();
         this.identity = identity;
         this.waits = services.waits();
         this.details = services.details();
-        this.topics = new ProgressPublisher(services.host(), identity);
-        this.progress = progress;
+        this.topics = new ProgressPublisher(services, identity, request, caller);
+        this.progress = request.progress();
     }
 
     void requestStarted(int commands) {
@@ -94,9 +101,14 @@ final class RequestEvents {
                     ending(run, outcome));
         }
         // Another request may wait for this command's end even if progress is off.
-        if (progress || waits.commandsAwaited()) {
-            topics.commandEnded(run, outcome);
+        boolean awaited = waits.commandsAwaited();
+        if (progress || awaited) {
+            topics.commandEnded(run, outcome, awaited);
         }
+    }
+
+    void functionEnded(TopicName topic, CommandRun run, CommandEnd outcome) {
+        topics.functionEnded(topic, run, outcome);
     }
 
     void levelStarted(int level) {

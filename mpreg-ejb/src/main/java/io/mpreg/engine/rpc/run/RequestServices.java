@@ -21,6 +21,7 @@ record RequestServices(
         Supplier<ResultCache> resultCache,
         CallTimeouts timeouts,
         CommandDetails details,
+        CallerTopics callerTopics,
         BiFunction<RpcRequest, ClientContext, RequestIdentity> identities) {
 
     Clock clock() {

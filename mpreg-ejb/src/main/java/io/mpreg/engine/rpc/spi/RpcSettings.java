@@ -21,6 +21,7 @@ import java.util.Objects;
  * @param maxEventWaits the maximum number of awaited events
  * @param eventTimeout the default timeout of an awaited event
  * @param durable the limits of durable requests
+ * @param triggerBuffer the maximum number of messages that wait to call one provider
  */
 public record RpcSettings(
         int maxParallel,
@@ -36,7 +37,8 @@ public record RpcSettings(
         Duration progressInterval,
         int maxEventWaits,
         Duration eventTimeout,
-        DurableSettings durable) {
+        DurableSettings durable,
+        int triggerBuffer) {
 
     private static final Duration MAX_DURATION = Duration.ofDays(365);
 
@@ -55,6 +57,40 @@ public record RpcSettings(
         atLeast("maxEventWaits", maxEventWaits, 0);
         positive("eventTimeout", eventTimeout);
         Objects.requireNonNull(durable, "durable");
+    }
+
+    /** Creates settings with the default trigger buffer. */
+    public RpcSettings(
+            int maxParallel,
+            int maxCommands,
+            int maxRequests,
+            Duration requestTimeout,
+            Duration commandTimeout,
+            int maxAttempts,
+            int concurrency,
+            int maxWaiting,
+            int keyWindow,
+            Duration keyTime,
+            Duration progressInterval,
+            int maxEventWaits,
+            Duration eventTimeout,
+            DurableSettings durable) {
+        this(
+                maxParallel,
+                maxCommands,
+                maxRequests,
+                requestTimeout,
+                commandTimeout,
+                maxAttempts,
+                concurrency,
+                maxWaiting,
+                keyWindow,
+                keyTime,
+                progressInterval,
+                maxEventWaits,
+                eventTimeout,
+                durable,
+                100_000);
     }
 
     public static RpcSettings defaults() {

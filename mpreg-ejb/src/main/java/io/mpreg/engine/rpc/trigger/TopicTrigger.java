@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.trigger;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Command;
@@ -13,14 +14,17 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
-import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
+import io.mpreg.engine.pubsub.spi.MessageWeight;
+import io.mpreg.engine.pubsub.spi.StoringListener;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.durable.ResultPublication;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.rpc.CallScope;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class TopicTrigger implements BatchedListener {
+final class TopicTrigger implements StoringListener {
 
     private static final String COMMAND = "call";
     private static final int MAX_PAUSE_S = 60;
@@ -62,6 +67,12 @@ final class TopicTrigger implements BatchedListener {
     private final TopicClient topics;
     private final int maxRunning;
     private final FunctionFailureLog lost;
+    private final CircleGuard circles;
+    private final boolean prompt;
+
+    /** The context of the latest publisher, because compiling permissions is costly. */
+    private volatile @Nullable ClientContext lastCaller;
+
     // Guarded by this.
     private final ArrayDeque<UnifiedMessage> waiting = new ArrayDeque<>();
     private @Nullable Subscription source;
@@ -81,6 +92,11 @@ final class TopicTrigger implements BatchedListener {
         this.offer = offer;
         this.provider = provider;
         this.topics = topics;
+        this.circles = triggers.guard(offer.name());
+        // Control events are published under the locks of other systems.
+        this.prompt =
+                offer.spec().topics().stream()
+                        .noneMatch(pattern -> pattern.startsWith(TopicName.CONTROL_PREFIX));
         int own = offer.spec().concurrency();
         this.maxRunning = own == 0 ? host.settings().concurrency() : own;
         this.lost = new FunctionFailureLog(offer.name(), host.platform().clock());
@@ -105,7 +121,8 @@ final class TopicTrigger implements BatchedListener {
     /** Marks the provider as gone; only messages with a guarantee are accepted from now on. */
     synchronized void absent() {
         absent = true;
-        waiting.forEach(message -> host.requestMemory().release(message.payload().weight()));
+        waiting.forEach(message -> host.requestMemory().release(MessageWeight.of(message)));
+        triggers.countLost(waiting.size());
         waiting.clear();
     }
 
@@ -122,12 +139,17 @@ final class TopicTrigger implements BatchedListener {
     }
 
     @Override
+    public boolean isPrompt() {
+        return prompt;
+    }
+
+    @Override
     public void onMessages(MessageBatch batch) {
         for (int i = 0; i < batch.count(); i++) {
             UnifiedMessage message = batch.get(i);
             if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
-                submit(message, 0);
-            } else if (admit(message)) {
+                var unused = store(message);
+            } else if (!circles.stops(message) && admit(message)) {
                 call(message);
             }
         }
@@ -146,8 +168,8 @@ final class TopicTrigger implements BatchedListener {
                 return true;
             }
             full =
-                    waiting.size() >= host.settings().maxWaiting()
-                            || !host.requestMemory().reserve(message.payload().weight());
+                    waiting.size() >= host.settings().triggerBuffer()
+                            || !host.requestMemory().reserve(MessageWeight.of(message));
             if (!full) {
                 waiting.add(message);
             }
@@ -157,9 +179,7 @@ final class TopicTrigger implements BatchedListener {
                     message,
                     MpregException.of(
                             ErrorCode.LIMIT_REACHED,
-                            "the provider is busy, and "
-                                    + host.settings().maxWaiting()
-                                    + " messages are waiting"));
+                            "the provider is busy, and no more messages may wait (mpreg.rpc.trigger-buffer, mpreg.node.memory)"));
         }
         return false;
     }
@@ -191,7 +211,7 @@ final class TopicTrigger implements BatchedListener {
                 return;
             }
         }
-        host.requestMemory().release(next.payload().weight());
+        host.requestMemory().release(MessageWeight.of(next));
         host.platform().workers().execute(() -> call(next));
     }
 
@@ -205,7 +225,11 @@ final class TopicTrigger implements BatchedListener {
         if (!ResultPublication.isNothing(value)) {
             topics.publishAsync(
                             ResultPublication.publication(
-                                            topic.get(), value, result.correlationId(), provider)
+                                            topic.get(),
+                                            value,
+                                            result.correlationId(),
+                                            provider,
+                                            resultHeaders(message))
                                     .priority(message.priority()))
                     .whenComplete(
                             (receipt, failure) -> {
@@ -218,11 +242,42 @@ final class TopicTrigger implements BatchedListener {
 
     // ---- durable calls
 
-    private void submit(UnifiedMessage message, int tries) {
+    /**
+     * Stores the call. The publisher hears of a refusal that its repetition can resolve. A function
+     * does not, because its own call may hold the room that this one needs.
+     */
+    @Override
+    public CompletionStage<?> store(UnifiedMessage message) {
+        if (circles.stops(message)) {
+            return CompletableFuture.completedFuture("");
+        }
+        return submit(message, 0)
+                .exceptionally(
+                        failure -> {
+                            MpregException why = OpenRequest.failure(failure);
+                            if (PERMANENT.contains(why.code())
+                                    || (why.code() == ErrorCode.LIMIT_REACHED
+                                            && message.headers()
+                                                    .values()
+                                                    .containsKey(Headers.CHAIN))) {
+                                return "";
+                            }
+                            throw why;
+                        });
+    }
+
+    private CompletionStage<String> submit(UnifiedMessage message, int tries) {
         Optional<ResultPublication> publication =
                 offer.spec()
                         .publishTo()
-                        .map(topic -> ResultPublication.of(offer, topic, message, provider));
+                        .map(
+                                topic ->
+                                        ResultPublication.of(
+                                                offer,
+                                                topic,
+                                                message,
+                                                provider,
+                                                resultHeaders(message)));
         CompletableFuture<String> stored;
         try {
             stored =
@@ -231,10 +286,10 @@ final class TopicTrigger implements BatchedListener {
                                     request(message).requestId(id(message)),
                                     caller(message),
                                     publication);
-        } catch (MpregException e) {
+        } catch (RuntimeException e) {
             stored = CompletableFuture.failedFuture(e);
         }
-        stored.whenComplete(
+        return stored.whenComplete(
                 (id, failure) -> {
                     if (failure != null) {
                         submitFailed(message, tries, OpenRequest.failure(failure));
@@ -271,10 +326,15 @@ final class TopicTrigger implements BatchedListener {
         RpcRequest request =
                 RpcRequest.of(Command.of(COMMAND, offer.name(), message.payload()))
                         .correlationId(correlationId(message))
+                        .headers(circles.headers(message))
                         .priority(message.priority());
         return message.deadline() == UnifiedMessage.NO_DEADLINE
                 ? request
                 : request.deadline(Instant.ofEpochMilli(message.deadline()));
+    }
+
+    private Headers resultHeaders(UnifiedMessage message) {
+        return CallScope.seenBy(offer.spec(), circles.headers(message));
     }
 
     private static String correlationId(UnifiedMessage message) {
@@ -286,15 +346,22 @@ final class TopicTrigger implements BatchedListener {
      * The call runs as the provider's application, with the publisher's name and roles.
      */
     private ClientContext caller(UnifiedMessage message) {
-        return triggers.context(
+        Caller caller =
                 new Caller(
                         provider.application(),
                         message.headers().principal().orElse(""),
                         message.headers().roles(),
-                        provider.origin()));
+                        provider.origin());
+        ClientContext known = lastCaller;
+        if (known == null || !known.caller().equals(caller)) {
+            known = triggers.context(caller);
+            lastCaller = known;
+        }
+        return known;
     }
 
     private void lost(UnifiedMessage message, MpregException why) {
+        triggers.countLost(1);
         lost.failed("for message " + message.id() + " on " + LogText.of(message.topic()), why);
     }
 }

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Caller;
@@ -31,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,6 +62,9 @@ public final class TopicTriggers {
     private final ClientContext own;
     private volatile @Nullable Function<ClientContext, TopicClient> topics;
     private volatile boolean enabled;
+    private volatile int maxHops;
+    private final LongAdder lost = new LongAdder();
+    private final LongAdder circles = new LongAdder();
     private volatile Predicate<String> providedElsewhere = function -> false;
     // Guarded by this.
     private final Map<String, Set<TopicTrigger>> triggers = new HashMap<>();
@@ -92,6 +98,7 @@ public final class TopicTriggers {
         this.host = host;
         this.requests = requests;
         this.durable = durable;
+        requests.callerTopics().connect(this::client);
     }
 
     /**
@@ -99,10 +106,26 @@ public final class TopicTriggers {
      *
      * @param clients creates a pub/sub client for a context
      * @param on whether publications call functions
+     * @param hops the number of calls after which a circle is stopped
      */
-    public void from(Function<ClientContext, TopicClient> clients, boolean on) {
+    public void from(Function<ClientContext, TopicClient> clients, boolean on, int hops) {
         topics = clients;
         enabled = on;
+        maxHops = hops;
+    }
+
+    /** Reports each metric with its name. */
+    public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
+        registry.accept("rpc.triggers.lost", lost::sum);
+        registry.accept("rpc.triggers.circles", circles::sum);
+    }
+
+    void countLost(int messages) {
+        lost.add(messages);
+    }
+
+    CircleGuard guard(String function) {
+        return new CircleGuard(host, function, maxHops, circles);
     }
 
     /**
@@ -153,7 +176,8 @@ public final class TopicTriggers {
         TopicTrigger trigger = new TopicTrigger(this, offer, owner.caller(), client);
         SubscriptionSpec spec =
                 SubscriptionSpec.of(patterns.toArray(String[]::new))
-                        .group(name(offer), GroupChoice.LEAST_LOADED);
+                        .group(name(offer), GroupChoice.LEAST_LOADED)
+                        .onSlow(SlowConsumerPolicy.DROP_OLDEST);
         try {
             trigger.subscribed(client.<Payload>subscribe(spec, Payload.class, trigger));
         } catch (MpregRequestException e) {

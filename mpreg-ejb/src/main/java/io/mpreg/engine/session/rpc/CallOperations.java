@@ -1,6 +1,7 @@
 package io.mpreg.engine.session.rpc;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -8,6 +9,7 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionInfo;
+import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
@@ -109,7 +111,33 @@ public final class CallOperations {
         }
     }
 
+    private static Optional<ProgressOptions> progress(RequestFields fields) {
+        if (!fields.has("progress") || fields.values().get("progress") instanceof Boolean) {
+            return fields.flag("progress", false)
+                    ? Optional.of(ProgressOptions.DEFAULTS)
+                    : Optional.empty();
+        }
+        if (!(fields.values().get("progress") instanceof Map)) {
+            throw fields.invalid(
+                    "progress",
+                    "it must be true, false or an object with topic, everyMs, metadata");
+        }
+        RequestFields options = fields.object("progress").orElseThrow();
+        Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
+        options.object("metadata")
+                .ifPresent(
+                        given ->
+                                given.values()
+                                        .forEach(
+                                                (name, value) ->
+                                                        metadata.put((String) name, value)));
+        return Optional.of(
+                new ProgressOptions(
+                        options.optionalText("topic"), options.millis("everyMs"), metadata));
+    }
+
     private static RpcRequest request(RequestFields fields) {
+        Optional<ProgressOptions> progress = progress(fields);
         return new RpcRequest(
                 CommandReader.commands(fields),
                 fields.optionalText("requestId"),
@@ -117,11 +145,14 @@ public final class CallOperations {
                 fields.timeout("timeoutMs"),
                 fields.flag("intermediate", false),
                 fields.flag("summary", false),
-                fields.flag("progress", false),
+                progress.isPresent(),
                 fields.choice("delivery", Guarantee.class, Guarantee.FIRE_AND_FORGET),
                 fields.flag("cacheable", false),
                 fields.choice("priority", Priority.class, Priority.NORMAL),
-                fields.instant("deadline"));
+                fields.instant("deadline"),
+                Optional.empty(),
+                progress.orElse(ProgressOptions.DEFAULTS),
+                new Headers(fields.strings("headers")));
     }
 
     private static void submit(RpcClient rpc, RequestFields fields, PendingReply answer) {

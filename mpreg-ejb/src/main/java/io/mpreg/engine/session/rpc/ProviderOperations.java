@@ -110,6 +110,7 @@ public final class ProviderOperations {
 
     private void returned(RequestFields fields, PendingReply answer) {
         RemoteInvocation invocation = running(fields.text("invocation"));
+        invocation.reported(fields);
         if (fields.has("error")) {
             RequestFields error = fields.object("error").orElseThrow();
             String message = error.text("message", "the function gives no reason");

@@ -6,20 +6,26 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.RpcContext;
+import io.mpreg.engine.rpc.spi.RelayedCall;
+import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.json.JsonWriter;
+import io.mpreg.wire.rpc.ProgressForm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One invocation of a function that a client provides.
@@ -38,6 +44,7 @@ final class RemoteInvocation implements Outgoing {
     private final Map<String, Value> kwargs;
     private final CompletableFuture<Payload> result = new CompletableFuture<>();
     private final int size;
+    private final @Nullable RelayedCall relay;
     private volatile String provider = "";
 
     /** Creates an invocation whose number is unique within the node. */
@@ -45,13 +52,33 @@ final class RemoteInvocation implements Outgoing {
         this.providers = providers;
         this.number = number;
         this.context = context;
+        this.relay = context instanceof RelayedCall call ? call : null;
+        if (relay != null) {
+            relay.relayed(Optional.empty());
+        }
         this.args = context.args();
         this.kwargs = context.kwargs();
         this.size =
                 ENVELOPE
                         + SizeEstimate.of(args)
                         + SizeEstimate.of(kwargs)
-                        + ROLE * context.roles().size();
+                        + ROLE * context.roles().size()
+                        + (hasHeaders() ? SizeEstimate.of(context.headers().values()) : 0);
+    }
+
+    private boolean hasHeaders() {
+        return relay != null && relay.hasRequestHeaders();
+    }
+
+    private boolean wantsUsage() {
+        return relay != null && relay.wantsUsage();
+    }
+
+    /** Takes the usage from the client's answer, if the client was asked for it. */
+    void reported(RequestFields answer) {
+        if (relay != null && relay.wantsUsage()) {
+            relay.relayed(ProgressForm.usageIn(new Fields(answer.values(), Fields.Source.CLIENT)));
+        }
     }
 
     long number() {
@@ -127,6 +154,13 @@ final class RemoteInvocation implements Outgoing {
                 .field("correlationId", context.correlationId())
                 .field("idempotencyKey", context.idempotencyKey());
         context.principal().ifPresent(name -> out.field(Headers.PRINCIPAL, name));
+        Map<String, String> headers = context.headers().values();
+        if (!headers.isEmpty()) {
+            out.field("headers", headers);
+        }
+        if (wantsUsage()) {
+            out.field("measure", true);
+        }
         if (!context.roles().isEmpty()) {
             out.field("roles", context.roles().stream().sorted().toList());
         }
@@ -135,7 +169,7 @@ final class RemoteInvocation implements Outgoing {
 
     @Override
     public void write(BinaryWriter out) {
-        if (!providers.session().supports(Feature.CALLS)) {
+        if (!providers.session().supports(Feature.CALLS) || hasHeaders() || wantsUsage()) {
             out.json(this::write);
             return;
         }

@@ -138,8 +138,7 @@ public final class TopicOperations {
                         fields.optionalText("durable"),
                         fields.flag("persistent", false),
                         OptionalInt.of(0),
-                        fields.choice(
-                                "onSlow", SlowConsumerPolicy.class, SlowConsumerPolicy.DROP_OLDEST),
+                        fields.choice("onSlow", SlowConsumerPolicy.class),
                         fields.optionalText("keyHeader"));
         spec.group().ifPresent(session.permissions()::authorizeChosenGroup);
         session.admission().checkRegistrationLimit("subscriptions", feeds, id);

@@ -74,7 +74,8 @@ class MeshTest {
                                 new Platform(time, time, Runnable::run, Thread::new),
                                 Runnable::run,
                                 new MeshCounters()),
-                        List.of());
+                        List.of(),
+                        Duration.ofSeconds(5));
         mesh.start(
                 new Mesh.Listener() {
                     @Override
@@ -228,7 +229,7 @@ class MeshTest {
 
     @Test
     void aNodeThatSaidGoodbyeIsNotDialledForAWhileAndADeadOneIsForgotten() {
-        AddressBook book = new AddressBook(time, caller);
+        AddressBook book = new AddressBook(time, caller, Duration.ofSeconds(5));
         Seed seed = Seed.of(URL);
         book.add(seed);
         assertThat(book.takeDue(member -> false)).containsExactly(seed);

@@ -1,9 +1,12 @@
 package io.mpreg.engine.rpc.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -115,5 +118,46 @@ class CallsAndTopicsTest extends ClusterFixture {
         held.get(0).context().progress(40, "counting");
         pass(20);
         assertThat(heard).singleElement().asString().contains("counting", "node=b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prices.set", "mpreg.rpc.function.prices.*.completed"})
+    void aFunctionOfAnyNodeInvalidatesByItsName(String pattern) {
+        keys.put("mpreg.cache.invalidate-on", pattern + " r key stale, prices.# r key kept");
+        nodes.start("d");
+        CacheClient cache = nodes.client("d").cache("r");
+        serve("b", FunctionSpec.named("prices.set"));
+        cache.put("stale", 1);
+        cache.put("kept", 1);
+        call("a", Command.of("x", "mpreg.echo", 1));
+        assertThat(cache.contains("stale")).isTrue();
+        call("a", Command.of("x", "prices.set"));
+        pass(20);
+        assertThat(cache.contains("stale")).isFalse();
+        assertThat(cache.contains("kept")).isTrue();
+    }
+
+    @Test
+    void aGuaranteedPublicationIsConfirmedOnlyIfItsCallIsStored() {
+        keys.put("mpreg.rpc.durable-calls", "1");
+        nodes.start("d");
+        hold("d", TRIGGERED);
+        Publication order = Publication.on("in").guarantee(Guarantee.AT_LEAST_ONCE);
+        nodes.await(nodes.client("a").topics().publishAsync(order));
+        for (String node : List.of("a", "d")) {
+            assertThatThrownBy(() -> nodes.await(nodes.client(node).topics().publishAsync(order)))
+                    .hasCauseInstanceOf(MpregLimitException.class);
+        }
+    }
+
+    @Test
+    void messagesBeyondTheTriggerBufferAreCounted() {
+        keys.put("mpreg.rpc.trigger-buffer", "2");
+        nodes.start("d");
+        hold("d", TRIGGERED.concurrency(1));
+        resultsOfTen(Guarantee.FIRE_AND_FORGET);
+        assertThat(nodes.client("d").monitor().metrics().get("rpc.triggers.lost"))
+                .asString()
+                .matches("7(.0)?");
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.api.Message;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
@@ -10,6 +11,7 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -113,5 +115,15 @@ abstract class ClusterFixture {
     long metric(String node, String name) {
         return ((Number) nodes.client(node).monitor().metrics().get("rpc.cluster." + name))
                 .longValue();
+    }
+
+    /** Collects the messages that a subscriber on a node gets. */
+    List<Message<Map<String, Object>>> events(String node, String pattern) {
+        List<Message<Map<String, Object>>> heard = new ArrayList<>();
+        nodes.client(node)
+                .topics()
+                .<Map<String, Object>>subscribe(
+                        SubscriptionSpec.of(pattern), Object.class, heard::add);
+        return heard;
     }
 }

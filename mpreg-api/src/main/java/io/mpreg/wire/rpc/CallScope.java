@@ -1,0 +1,54 @@
+package io.mpreg.wire.rpc;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.rpc.FunctionSpec;
+import java.util.List;
+
+/**
+ * The correlation of a running function, with the headers that its messages inherit.
+ *
+ * @param correlationId the id, which is also the text of this object
+ * @param headers the headers of the invocation
+ */
+public record CallScope(String correlationId, Headers headers) {
+
+    private static final List<String> INHERITED = List.of(Headers.TRACE_PARENT, Headers.CHAIN);
+
+    /** Returns the argument of {@link io.mpreg.api.Correlation#enter} for an invocation. */
+    public static Object of(String correlationId, Headers headers) {
+        return headers.values().isEmpty() ? correlationId : new CallScope(correlationId, headers);
+    }
+
+    /**
+     * Returns the headers that a function sees. A function with topics begins a chain if there is
+     * none, so the first call of a chain carries no header.
+     */
+    public static Headers seenBy(FunctionSpec function, Headers sent) {
+        if (function.topics().isEmpty() || sent.values().containsKey(Headers.CHAIN)) {
+            return sent;
+        }
+        return sent.values().isEmpty()
+                ? Headers.of(Headers.CHAIN, function.name())
+                : sent.with(Headers.CHAIN, function.name());
+    }
+
+    /**
+     * Adds the trace context and the chain of a cause to the headers of its effect, unless those
+     * have their own.
+     */
+    public static Headers inherit(Headers cause, Headers effect) {
+        Headers all = effect;
+        for (String name : INHERITED) {
+            String value = cause.values().get(name);
+            if (value != null && !all.values().containsKey(name)) {
+                all = all.with(name, value);
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public String toString() {
+        return correlationId;
+    }
+}

@@ -1,0 +1,22 @@
+package io.mpreg.engine.rpc.spi;
+
+import io.mpreg.api.rpc.CommandOutcome;
+import java.util.Optional;
+
+/** The engine's side of an invocation that a session passes on to its client. */
+public interface RelayedCall {
+
+    /**
+     * Returns whether the request has headers, which the compact form of an invocation cannot
+     * carry.
+     */
+    boolean hasRequestHeaders();
+
+    /**
+     * Returns whether the client is to report its usage; only applications in the server are asked.
+     */
+    boolean wantsUsage();
+
+    /** Sets the usage that counts instead of that of the relaying thread. */
+    void relayed(Optional<CommandOutcome.Usage> usage);
+}
