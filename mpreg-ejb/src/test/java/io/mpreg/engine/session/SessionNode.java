@@ -1,5 +1,6 @@
 package io.mpreg.engine.session;
 
+import io.mpreg.engine.policy.Policies;
 import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
@@ -223,7 +224,7 @@ public final class SessionNode implements AutoCloseable {
 
         @Override
         public RoutingClient routing() {
-            return new NodeRouting(policies, router, context.permissions());
+            return new NodeRouting(Policies.of(policies, Optional.empty()), router, context.permissions());
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.queue.MpregConsumer;
