@@ -25,6 +25,7 @@ import io.mpreg.bench.restart.RestartWorkload;
 import io.mpreg.bench.router.RouterWorkload;
 import io.mpreg.bench.rpc.CallWorkload;
 import io.mpreg.bench.rpc.GraphWorkload;
+import io.mpreg.bench.rpc.TriggerWorkload;
 import io.mpreg.bench.slow.SlowWorkload;
 import io.mpreg.bench.topics.ChurnWorkload;
 import io.mpreg.bench.topics.TopicsWorkload;
@@ -75,6 +76,7 @@ public final class BenchCommand {
         workloads.put("fuzz", new FuzzWorkload(root));
         workloads.put("redeploy", new RedeployWorkload(root));
         workloads.put("rpc", new CallWorkload(root));
+        workloads.put("rpc-topic", new TriggerWorkload(root));
         workloads.put("rpc-graph", new GraphWorkload());
         workloads.put("topics", new TopicsWorkload(root));
         workloads.put("churn", new ChurnWorkload());

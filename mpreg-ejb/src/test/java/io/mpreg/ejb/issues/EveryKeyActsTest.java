@@ -51,6 +51,7 @@ class EveryKeyActsTest {
                     "OS",
                     "DISK",
                     "DROP",
+                    "DROP_NEWEST",
                     "HIGHEST_QUALITY",
                     "PUT",
                     "DENY",

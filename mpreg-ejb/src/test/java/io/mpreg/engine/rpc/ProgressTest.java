@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -211,7 +212,15 @@ class ProgressTest {
         assertThat(fixture.client.active())
                 .containsExactly(
                         new CommandProgress(
-                                "r1", "a", "f", "n1", Optional.empty(), 10, "reading", 0));
+                                "r1",
+                                "a",
+                                "f",
+                                "n1",
+                                Optional.empty(),
+                                10,
+                                "reading",
+                                0,
+                                OptionalDouble.of(0)));
         fixture.advance(Duration.ofSeconds(1));
         assertThat(heard).hasSize(2);
         fixture.advance(Duration.ofMillis(500));

@@ -1,6 +1,5 @@
 package io.mpreg.engine.session;
 
-import io.mpreg.engine.policy.Policies;
 import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
@@ -24,6 +23,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.node.NodeRouting;
+import io.mpreg.engine.policy.Policies;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -224,7 +224,8 @@ public final class SessionNode implements AutoCloseable {
 
         @Override
         public RoutingClient routing() {
-            return new NodeRouting(Policies.of(policies, Optional.empty()), router, context.permissions());
+            return new NodeRouting(
+                    Policies.of(policies, Optional.empty()), router, context.permissions());
         }
 
         @Override

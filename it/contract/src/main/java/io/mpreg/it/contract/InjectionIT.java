@@ -5,7 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.route.RouteKind;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.ProgressOptions;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.topic.ControlTopics;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -128,6 +138,76 @@ public class InjectionIT {
                                                 "consumer REMOTE c1");
                             });
         }
+    }
+
+    @Test
+    void aBeanThatCallsItselfByTopicIsStopped() {
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            awaitProviders(client, "annotated.again");
+            client.topics()
+                    .subscribe(
+                            SubscriptionSpec.of(
+                                    "circle.seen",
+                                    ControlTopics.MONITORING_ALERT.withSecond("call_circle")),
+                            Object.class,
+                            message -> seen.add(String.valueOf(message.body())));
+            client.topics()
+                    .publish(
+                            Publication.on("circle.ping")
+                                    .payload(1)
+                                    .guarantee(Guarantee.AT_LEAST_ONCE));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(seen)
+                                            .hasSize(11)
+                                            .contains("10")
+                                            .anyMatch(
+                                                    text ->
+                                                            text.contains(
+                                                                    "circle.ping -> annotated.again -> circle.ping")));
+        }
+    }
+
+    @Test
+    void aCallReportsItsProgressAndItsUsage() {
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            awaitProviders(client, "annotated.twice");
+            client.topics()
+                    .subscribe(
+                            "job.command.x.started",
+                            Object.class,
+                            message -> seen.add(String.valueOf(message.body())));
+            RpcRequest request =
+                    RpcRequest.of(Command.of("x", "annotated.twice", 1))
+                            .summary(true)
+                            .progress(ProgressOptions.on("job").metadata("order", 17));
+            List<CommandOutcome.Usage> measured = new ArrayList<>();
+            for (int i = 0; i < 30; i++) {
+                RpcResult result = client.rpc().execute(request);
+                assertThat(result.successRate()).isEqualTo(100);
+                requireNonNull(result.outcomes().get("x")).usage().ifPresent(measured::add);
+            }
+            assertThat(measured)
+                    .isNotEmpty()
+                    .allMatch(usage -> usage.allocatedBytes().orElse(0) > 0);
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(seen)
+                                            .anyMatch(
+                                                    text ->
+                                                            text.contains("order=17")
+                                                                    && text.contains(
+                                                                            "estimatedMs")));
+        }
+    }
+
+    private static void awaitProviders(RemoteMpregClient client, String function) {
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> client.explain(function, RouteKind.RPC).receivers().size() == 3);
     }
 
     /** Releases more messages at once than the consumers' prefetch, so that each gets some. */

@@ -43,6 +43,12 @@ public class AnnotatedBean {
         relay("consumer");
     }
 
+    @MpregFunction(value = "annotated.again", topics = "circle.ping", publishTo = "circle.seen")
+    public int again(int round) {
+        mpreg.topics().publish("circle.ping", round + 1);
+        return round;
+    }
+
     private void relay(String kind) {
         mpreg.topics().publish("relay.out", kind + " " + mpreg.attachment());
     }

@@ -2,12 +2,12 @@ package io.mpreg.api.cdi.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.topic.MpregSubscribe;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.se.SeContainer;
