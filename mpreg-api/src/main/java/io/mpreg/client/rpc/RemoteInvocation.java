@@ -125,7 +125,7 @@ final class RemoteInvocation implements RpcContext {
     }
 
     private Request withUsage(Request reply) {
-        return reply.with("usage", usage.map(ProgressForm::usage));
+        return usage.isPresent() ? reply.with("usage", ProgressForm.usage(usage.get())) : reply;
     }
 
     /** Returns an invocation's id as it appears in JSON. */

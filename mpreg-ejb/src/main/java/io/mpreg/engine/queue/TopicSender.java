@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSpec;
@@ -244,12 +245,27 @@ final class TopicSender {
                 .thenApply(buried -> routed.receipt(List.of(), List.of()));
     }
 
-    private static MpregException unroutable(TopicName topic) {
+    private MpregException unroutable(TopicName topic) {
+        String cause =
+                shared
+                        .router
+                        .excludedByPolicy(topic, MessageKind.QUEUE, Priority.NORMAL)
+                        .values()
+                        .stream()
+                        .findFirst()
+                        .map(
+                                reason ->
+                                        "its queues are excluded by "
+                                                + reason
+                                                + "; change the policy")
+                        .orElse("no binding matches it; bind a queue");
         return MpregException.of(
                 ErrorCode.NOT_FOUND,
                 "a queue for topic '"
                         + topic
-                        + "' does not exist: no binding matches it; bind a queue, or set"
+                        + "' does not exist: "
+                        + cause
+                        + ", or set"
                         + " mpreg.queue.no-match",
                 Map.of("kind", "binding", "topic", topic.value()));
     }

@@ -199,4 +199,13 @@ class RoutingPoliciesTest {
                 .containsExactly(MpregSystem.CACHE);
         assertThat(MessageKind.values()).hasSameSizeAs(RouteKind.values());
     }
+
+    @Test
+    void areNamedIfTheyLeaveNoQueue() {
+        node.direct.queues().create(QueueSpec.named("q"));
+        node.direct.queues().bind(QueueBinding.of("q", "a"));
+        node.direct.routing().put(RoutePolicy.of("strict", "a").maxLatency(Duration.ZERO));
+        assertThatThrownBy(() -> node.bridged.queues().sendVia("a", 1))
+                .hasMessageContaining("policy 'strict'");
+    }
 }

@@ -97,9 +97,8 @@ public class Desk {
         if (ledger.has(quake.id())) {
             return;
         }
-        String correlationId =
-                message.headers().correlationId().orElseGet(() -> message.id().toString());
-        RpcResult found = mpreg.rpc().execute(question(quake).correlationId(correlationId));
+
+        RpcResult found = mpreg.rpc().execute(question(quake));
         EnrichedQuake enriched =
                 new EnrichedQuake(
                         quake,
@@ -107,15 +106,10 @@ public class Desk {
                         requireNonNull(found.result("energy").as(Double.class)),
                         requireNonNull(found.result("severity").as(Severity.class)));
         if (quake.magnitude() >= ALERT_MAGNITUDE) {
-            mpreg.queues()
-                    .send(
-                            ALERTS,
-                            QueueMessage.of(quake)
-                                    .topic(message.topic())
-                                    .correlationId(correlationId));
+            mpreg.queues().send(ALERTS, QueueMessage.of(quake).topic(message.topic()));
             ledger.alertSent(quake.id());
         }
-        ledger.enter(enriched, correlationId);
+        ledger.enter(enriched, found.correlationId());
     }
 
     /** Builds the graph: airport and energy run in parallel, and severity depends on both. */

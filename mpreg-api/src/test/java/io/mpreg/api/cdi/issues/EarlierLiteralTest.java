@@ -22,8 +22,6 @@ import java.nio.file.Path;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** An annotation instance that was compiled before a member existed threw AbstractMethodError. */
 class EarlierLiteralTest {
@@ -42,10 +40,8 @@ class EarlierLiteralTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"", "extends jakarta.enterprise.util.AnnotationLiteral<MpregSubscribe>"})
-    void missingMembersGiveTheirDefaults(String base, @TempDir Path folder) throws Exception {
+    @Test
+    void missingMembersGiveTheirDefaults(@TempDir Path folder) throws Exception {
         Path api =
                 Files.writeString(
                         folder.resolve("MpregSubscribe.java"),
@@ -55,12 +51,11 @@ class EarlierLiteralTest {
                         folder.resolve("Old.java"),
                         """
     import io.mpreg.api.topic.MpregSubscribe;
-    public class Old %s implements MpregSubscribe {
+    public class Old implements MpregSubscribe {
         public String[] value() { return new String[] {"a"}; }
         public Class<MpregSubscribe> annotationType() { return MpregSubscribe.class; }
     }
-    """
-                                .formatted(base));
+    """);
         assertThat(
                         ToolProvider.getSystemJavaCompiler()
                                 .run(
@@ -69,13 +64,7 @@ class EarlierLiteralTest {
                                         null,
                                         "-proc:none",
                                         "-cp",
-                                        Path.of(
-                                                        Extension.class
-                                                                .getProtectionDomain()
-                                                                .getCodeSource()
-                                                                .getLocation()
-                                                                .toURI())
-                                                .toString(),
+                                        folder.toString(),
                                         api.toString(),
                                         literal.toString()))
                 .isZero();

@@ -20,6 +20,7 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.spi.MpregNode;
@@ -123,6 +124,9 @@ class EveryMemberActsTest {
                     }
                 } else if (name.equals("run") && !(annotation instanceof MpregTransactions)) {
                     method.add(annotation);
+                    if (annotation instanceof MpregReplicas) {
+                        method.add(annotation(MpregConsumer.class, Map.of()));
+                    }
                     if (annotation instanceof SubscriptionOptions options) {
                         method.add(
                                 annotation(
@@ -164,6 +168,9 @@ class EveryMemberActsTest {
     }
 
     private static Object value(Method member, String text) {
+        if (member.getDeclaringClass() == MpregReplicas.class) {
+            return text.equals("base") ? 3 : 5;
+        }
         if (member.getReturnType() == TransactionMode.class) {
             return text.equals("base") ? TransactionMode.JOIN : TransactionMode.IGNORE;
         }
