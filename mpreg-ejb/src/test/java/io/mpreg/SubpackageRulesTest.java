@@ -27,7 +27,7 @@ class SubpackageRulesTest {
                     Map.entry("admin", "resource inquiry spi"),
                     Map.entry(
                             "cache",
-                            "cluster cluster.protocol operation region store structure spi"),
+                            "member cluster cluster.protocol operation region store structure spi"),
                     Map.entry("cluster", "catalog link spi"),
                     Map.entry("consensus", "raft log spi"),
                     Map.entry("journal", "maintenance recovery log segment disk spi"),

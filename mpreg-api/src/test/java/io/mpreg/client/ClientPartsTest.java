@@ -124,7 +124,12 @@ class ClientPartsTest {
     void aLoadMayNestAndAFailedLoadIsForgotten() {
         SharedLoads loads = new SharedLoads();
         Payload outer =
-                loads.join("r", "k", "", () -> loads.join("r", "k", "", () -> Payload.json("1")));
+                loads.join(
+                        "r",
+                        "k",
+                        "",
+                        Optional::empty,
+                        () -> loads.join("r", "k", "", Optional::empty, () -> Payload.json("1")));
         assertThat(outer.text()).as("a loader may ask for its own key").isEqualTo("1");
         assertThatThrownBy(
                         () ->
@@ -132,6 +137,7 @@ class ClientPartsTest {
                                         "r",
                                         "k",
                                         "",
+                                        Optional::empty,
                                         () -> {
                                             throw new java.io.IOException("on purpose");
                                         }))
@@ -139,7 +145,8 @@ class ClientPartsTest {
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.EXECUTION_FAILED))
                 .hasCauseInstanceOf(java.io.IOException.class);
-        assertThat(loads.join("r", "k", "", () -> Payload.json("2")).text()).isEqualTo("2");
+        assertThat(loads.join("r", "k", "", Optional::empty, () -> Payload.json("2")).text())
+                .isEqualTo("2");
     }
 
     @Test

@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The result of {@link CacheClient#check}. A node has no peers in this version, so the result lists
- * one node and no differences.
+ * The result of {@link CacheClient#check}. Without peers it lists one node and no differences.
  *
  * @param keys the number of keys compared
  * @param differences the differences that remain after any repair; at most 1000

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of one cache region. The region lives in the memory of one node.
+ * A client of one cache region. The region lives in memory; in a cluster every node has it, and its
+ * {@link RegionSpec.Mode} says which entries they share.
  *
  * <pre>{@code
  * CacheClient airports = mpreg.cache("airports");
@@ -28,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * before. Reading a region that does not exist finds nothing.
  *
  * <p><b>Threads.</b> Thread-safe. Each operation on one key is atomic. After an invalidation
- * returns, no caller reads a dropped entry. The result of a load that began earlier reaches only
- * the callers that were already waiting for it.
+ * returns, no caller on this node reads a dropped entry; other nodes follow within milliseconds.
+ * The result of a load that began earlier reaches only the callers that were already waiting for
+ * it.
  *
  * <p><b>Transactions.</b> A write or removal is visible at once and stays if the caller's
  * transaction rolls back. With {@link io.mpreg.api.jta.TransactionMode#JOIN}, an invalidation by an
@@ -65,8 +67,8 @@ public interface CacheClient {
 
     /**
      * Returns the value of a key, loading and storing it on a miss. If several callers miss at
-     * once, one loads on its own thread and all get its value. Nothing is stored if the load fails,
-     * or if the key is written or invalidated meanwhile.
+     * once, on any nodes that share the region, one loads on its own thread and all get its value.
+     * Nothing is stored if the load fails, or if the key is written or invalidated meanwhile.
      *
      * @throws io.mpreg.api.MpregException {@link io.mpreg.api.ErrorCode#EXECUTION_FAILED} with the
      *     loader's exception as its cause, or if the load would wait for itself; {@link
@@ -148,6 +150,10 @@ public interface CacheClient {
     /**
      * Changes an entry atomically, keeping its time to live, tags and dependencies. JSON is
      * compared by value: 1 equals 1.0, and field order does not matter.
+     *
+     * <p>In a replicated region the change is linearizable across the cluster. It fails with {@code
+     * UNAVAILABLE}, without effect, on a node that reaches no majority, and with {@code TIMED_OUT}
+     * if its effect is unknown.
      *
      * @param expected the expected value, for operations that compare
      * @param value the value to write or add
@@ -232,8 +238,8 @@ public interface CacheClient {
     }
 
     /**
-     * Fetches the entries of a {@link RegionSpec.Mode#REPLICATED} region from a peer. A node has no
-     * peers in this version, so nothing is fetched and the result names no peer.
+     * Fetches the entries of a {@link RegionSpec.Mode#REPLICATED} region from a peer. A node does
+     * this by itself when it joins; without peers nothing is fetched.
      *
      * <p>The stage fails with {@link io.mpreg.api.ErrorCode#BAD_REQUEST} if the region does not
      * exist or has another mode.
@@ -241,15 +247,14 @@ public interface CacheClient {
     CompletionStage<PeerWarmUp> warmFromPeers();
 
     /**
-     * Compares this region with its copies on the node's peers. A node has no peers in this
-     * version, so the result counts the node's own entries and always {@linkplain CacheCheck#agrees
-     * agrees}.
+     * Compares this region with its copies on the node's peers. Without peers the result counts the
+     * node's own entries and always {@linkplain CacheCheck#agrees agrees}.
      *
      * @param repair whether to repair differences; has no effect without peers
      */
     CompletionStage<CacheCheck> check(boolean repair);
 
-    /** Writes entries one at a time; returns the number stored. */
+    /** Writes entries with one request, but not atomically; returns the number stored. */
     default int putAll(Map<String, ?> values, PutOptions options) {
         int stored = 0;
         for (Map.Entry<String, ?> entry : values.entrySet()) {

@@ -3,8 +3,7 @@ package io.mpreg.api.cache;
 import java.util.Objects;
 
 /**
- * A key that differs between two nodes. {@link CacheClient#check} reports none in this version,
- * because a node has no peers.
+ * A key that differs between two nodes, as {@link CacheClient#check} reports it.
  *
  * @param key the key
  * @param kind the kind of difference

@@ -6,8 +6,7 @@ import java.util.Optional;
 /**
  * The result of {@link CacheClient#warmFromPeers}.
  *
- * @param peer the node that supplied the entries; always empty in this version, because a node has
- *     no peers
+ * @param peer the node that supplied the entries; empty if there is no peer
  * @param fetched the number of entries added or updated
  * @param entries the number of entries in the region afterwards
  * @since 0.1

@@ -1,9 +1,11 @@
 package io.mpreg.api.cache;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The settings of a cache region. Empty settings take the node's defaults.
@@ -17,6 +19,7 @@ import java.util.OptionalLong;
  * @param conflict the rule for concurrent writes on peers; see {@link Conflict}
  * @param refreshAfter the age at which {@link CacheClient#getOrLoad} reloads an entry in the
  *     background and returns the old value meanwhile; 0 for never
+ * @param chosen the settings that were set by their methods, or differ from {@link #defaults}
  * @since 0.1
  */
 public record RegionSpec(
@@ -27,18 +30,34 @@ public record RegionSpec(
         Optional<Duration> timeToLive,
         Optional<Duration> maxIdle,
         Conflict conflict,
-        Optional<Duration> refreshAfter) {
+        Optional<Duration> refreshAfter,
+        Set<Choice> chosen) {
+    /** A setting that takes the node's default unless it is chosen. */
+    public enum Choice {
+        /** The mode; otherwise {@code mpreg.cache.mode}. */
+        MODE,
+        /** The policy; otherwise {@code mpreg.cache.policy}. */
+        POLICY,
+        /** The conflict rule; otherwise {@code mpreg.cache.conflict}. */
+        CONFLICT
+    }
 
     /**
-     * The coordination of a region with peers. A node has no peers in this version, so all modes
+     * The coordination of a region with the other nodes of a cluster. On a single node all modes
      * store and drop entries alike.
      */
     public enum Mode {
-        /** No coordination. */
+        /** Each node has its own entries. */
         LOCAL,
-        /** Each write is published on {@code mpreg.cache.coordination.invalidation.{region}}. */
+        /**
+         * A write drops the other nodes' copies. It is published on {@code
+         * mpreg.cache.coordination.invalidation.{region}}.
+         */
         INVALIDATION,
-        /** Each write is published on {@code mpreg.cache.coordination.replication.{region}}. */
+        /**
+         * A write reaches all nodes. It is published on {@code
+         * mpreg.cache.coordination.replication.{region}}.
+         */
         REPLICATED
     }
 
@@ -60,10 +79,7 @@ public record RegionSpec(
         TTL
     }
 
-    /**
-     * The rule for concurrent writes of a key on different nodes. A node has no peers in this
-     * version, so the rule is accepted and has no effect.
-     */
+    /** The rule for concurrent writes of a key on different nodes of a replicated region. */
     public enum Conflict {
         /** The latest write wins, by the nodes' clocks. */
         LAST_WRITER_WINS,
@@ -102,6 +118,28 @@ public record RegionSpec(
                 Optional.empty());
     }
 
+    /** Creates settings in which the values of {@link #defaults} stand for the node's defaults. */
+    public RegionSpec(
+            Mode mode,
+            Policy policy,
+            OptionalLong maxEntries,
+            OptionalLong maxBytes,
+            Optional<Duration> timeToLive,
+            Optional<Duration> maxIdle,
+            Conflict conflict,
+            Optional<Duration> refreshAfter) {
+        this(
+                mode,
+                policy,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                maxIdle,
+                conflict,
+                refreshAfter,
+                Set.of());
+    }
+
     public RegionSpec {
         Objects.requireNonNull(mode, "mode");
         Objects.requireNonNull(policy, "policy");
@@ -111,6 +149,9 @@ public record RegionSpec(
         Objects.requireNonNull(maxIdle, "maxIdle");
         Objects.requireNonNull(conflict, "conflict");
         Objects.requireNonNull(refreshAfter, "refreshAfter");
+        chosen = mode == Mode.INVALIDATION ? Set.copyOf(chosen) : plus(chosen, Choice.MODE);
+        chosen = policy == Policy.W_TINY_LFU ? chosen : plus(chosen, Choice.POLICY);
+        chosen = conflict == Conflict.VECTOR_CLOCK ? chosen : plus(chosen, Choice.CONFLICT);
     }
 
     /** Returns the default settings. */
@@ -125,32 +166,58 @@ public record RegionSpec(
     }
 
     public RegionSpec mode(Mode value) {
-        return with(value, policy, maxEntries, maxBytes, timeToLive, maxIdle);
+        return new RegionSpec(
+                value,
+                policy,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                maxIdle,
+                conflict,
+                refreshAfter,
+                plus(chosen, Choice.MODE));
     }
 
     public RegionSpec policy(Policy value) {
-        return with(mode, value, maxEntries, maxBytes, timeToLive, maxIdle);
+        return new RegionSpec(
+                mode,
+                value,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                maxIdle,
+                conflict,
+                refreshAfter,
+                plus(chosen, Choice.POLICY));
     }
 
     public RegionSpec maxEntries(long entries) {
-        return with(mode, policy, OptionalLong.of(entries), maxBytes, timeToLive, maxIdle);
+        return with(OptionalLong.of(entries), maxBytes, timeToLive, maxIdle);
     }
 
     public RegionSpec maxBytes(long bytes) {
-        return with(mode, policy, maxEntries, OptionalLong.of(bytes), timeToLive, maxIdle);
+        return with(maxEntries, OptionalLong.of(bytes), timeToLive, maxIdle);
     }
 
     public RegionSpec timeToLive(Duration life) {
-        return with(mode, policy, maxEntries, maxBytes, Optional.of(life), maxIdle);
+        return with(maxEntries, maxBytes, Optional.of(life), maxIdle);
     }
 
     public RegionSpec maxIdle(Duration idle) {
-        return with(mode, policy, maxEntries, maxBytes, timeToLive, Optional.of(idle));
+        return with(maxEntries, maxBytes, timeToLive, Optional.of(idle));
     }
 
     public RegionSpec conflict(Conflict rule) {
         return new RegionSpec(
-                mode, policy, maxEntries, maxBytes, timeToLive, maxIdle, rule, refreshAfter);
+                mode,
+                policy,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                maxIdle,
+                rule,
+                refreshAfter,
+                plus(chosen, Choice.CONFLICT));
     }
 
     public RegionSpec refreshAfter(Duration age) {
@@ -162,17 +229,30 @@ public record RegionSpec(
                 timeToLive,
                 maxIdle,
                 conflict,
-                Optional.of(age));
+                Optional.of(age),
+                chosen);
     }
 
     private RegionSpec with(
-            Mode mode,
-            Policy policy,
             OptionalLong maxEntries,
             OptionalLong maxBytes,
             Optional<Duration> timeToLive,
             Optional<Duration> maxIdle) {
         return new RegionSpec(
-                mode, policy, maxEntries, maxBytes, timeToLive, maxIdle, conflict, refreshAfter);
+                mode,
+                policy,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                maxIdle,
+                conflict,
+                refreshAfter,
+                chosen);
+    }
+
+    private static Set<Choice> plus(Set<Choice> chosen, Choice choice) {
+        Set<Choice> all = EnumSet.of(choice);
+        all.addAll(chosen);
+        return Set.copyOf(all);
     }
 }

@@ -30,8 +30,11 @@ record TypedCache<K, V>(CacheClient region, Type type) implements MpregCache<K, 
     @Override
     public Map<K, V> getAll(Collection<? extends K> keys) {
         Map<K, V> found = new LinkedHashMap<>();
+        Map<String, Value> values = region.getAll(keys.stream().map(TypedCache::text).toList());
         for (K key : keys) {
-            get(key).ifPresent(value -> found.put(key, value));
+            Optional.ofNullable(values.get(text(key)))
+                    .map(this::converted)
+                    .ifPresent(value -> found.put(key, value));
         }
         return found;
     }
@@ -72,7 +75,9 @@ record TypedCache<K, V>(CacheClient region, Type type) implements MpregCache<K, 
 
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
-        entries.forEach(this::put);
+        Map<String, V> values = new LinkedHashMap<>();
+        entries.forEach((key, value) -> values.put(text(key), value));
+        region.putAll(values, PutOptions.NONE);
     }
 
     @Override

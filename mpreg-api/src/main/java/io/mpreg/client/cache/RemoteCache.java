@@ -1,6 +1,9 @@
 package io.mpreg.client.cache;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
@@ -31,6 +34,8 @@ import io.mpreg.wire.Payloads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,15 +95,18 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public boolean configure(RegionSpec spec) {
-        Request request =
-                op("cache.region")
-                        .with("mode", spec.mode().name())
-                        .with("policy", spec.policy().name());
+        Request request = op("cache.region");
+        if (spec.chosen().contains(RegionSpec.Choice.MODE)) {
+            request.with("mode", spec.mode().name());
+        }
+        if (spec.chosen().contains(RegionSpec.Choice.POLICY)) {
+            request.with("policy", spec.policy().name());
+        }
         limit(request, "ttlMs", spec.timeToLive());
         limit(request, "maxIdleMs", spec.maxIdle());
         spec.maxEntries().ifPresent(entries -> request.with("maxEntries", entries));
         spec.maxBytes().ifPresent(bytes -> request.with("maxBytes", bytes));
-        if (spec.conflict() != RegionSpec.Conflict.VECTOR_CLOCK) {
+        if (spec.chosen().contains(RegionSpec.Choice.CONFLICT)) {
             request.with("conflict", spec.conflict().name());
         }
         limit(request, "refreshAfterMs", spec.refreshAfter());
@@ -156,12 +164,14 @@ public final class RemoteCache implements CacheClient {
             found.reservation().ifPresent(reservation -> refresh(key, loader, reservation));
             return found.value().get().as(type);
         }
-        try (CacheReservation reservation = found.reservation().orElseThrow()) {
+        try (RemoteReservation reservation =
+                (RemoteReservation) found.reservation().orElseThrow()) {
             Payload payload =
                     loads.join(
                             region,
                             key,
                             reservation.generation(),
+                            reservation::awaitTurn,
                             () -> {
                                 Payload loaded = codec.encode(loader.load(key));
                                 reservation.keep(loaded);
@@ -211,7 +221,22 @@ public final class RemoteCache implements CacheClient {
                         ? Optional.empty()
                         : Optional.of(
                                 new RemoteReservation(
-                                        this, key, id, reply.text("generation", ""), options)));
+                                        this,
+                                        key,
+                                        id,
+                                        reply.text("generation", ""),
+                                        reply.flag("queues"),
+                                        options)));
+    }
+
+    /** Waits for the loads of other clients, and returns their value if there is one. */
+    Optional<Payload> awaitTurn(String key, String reservation) {
+        try {
+            Fields reply = ask(op("cache.get", key).with("reservation", reservation));
+            return reply.flag("found") ? Optional.of(reply.payload("value")) : Optional.empty();
+        } catch (MpregTimeoutException impatient) {
+            return Optional.empty();
+        }
     }
 
     /** Releases a reservation without waiting for the reply. */
@@ -234,18 +259,58 @@ public final class RemoteCache implements CacheClient {
         Request request =
                 op("cache.put", key)
                         .with("value", frame(value))
-                        .unlessEmpty("reservation", reservation)
-                        .unlessEmpty("tags", options.tags())
-                        .unlessEmpty("dependsOn", options.dependsOn())
-                        .millis("costMs", options.cost())
-                        .flag("ifAbsent", options.ifAbsent());
+                        .unlessEmpty("reservation", reservation);
+        Fields reply = ask(with(request, options));
+        return new PutReceipt(reply.flag("stored"), reply.whole("version"));
+    }
+
+    @Override
+    public Map<String, Value> getAll(Collection<String> keys) {
+        try {
+            return ask(op("cache.getAll").with("keys", List.copyOf(keys)))
+                    .object("values")
+                    .each(value -> new Value(Payloads.fromFrame(value), codec));
+        } catch (MpregException e) {
+            requireSingleRequests(e);
+            return CacheClient.super.getAll(keys);
+        }
+    }
+
+    @Override
+    public int putAll(Map<String, ?> values, PutOptions options) {
+        Map<String, Object> entries = new LinkedHashMap<>();
+        values.forEach((key, value) -> entries.put(key, frame(value)));
+        try {
+            return ask(with(op("cache.putAll"), options).with("entries", entries))
+                    .integer("stored");
+        } catch (MpregException e) {
+            requireSingleRequests(e);
+            return CacheClient.super.putAll(values, options);
+        }
+    }
+
+    /**
+     * Throws the failure of a bulk request, unless the node does not know it or it is too large for
+     * a frame.
+     */
+    private static void requireSingleRequests(MpregException failure) {
+        if (failure.code() != ErrorCode.PAYLOAD_TOO_LARGE
+                && !"op".equals(failure.details().get("field"))) {
+            throw failure;
+        }
+    }
+
+    private static Request with(Request request, PutOptions options) {
+        request.unlessEmpty("tags", options.tags())
+                .unlessEmpty("dependsOn", options.dependsOn())
+                .millis("costMs", options.cost())
+                .flag("ifAbsent", options.ifAbsent());
         limit(request, "ttlMs", options.timeToLive());
         options.weight().ifPresent(weight -> request.with("weight", weight));
         if (options.quality() != 0) {
             request.with("quality", options.quality());
         }
-        Fields reply = ask(request);
-        return new PutReceipt(reply.flag("stored"), reply.whole("version"));
+        return request;
     }
 
     @Override

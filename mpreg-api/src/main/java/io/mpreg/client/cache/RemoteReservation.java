@@ -1,8 +1,10 @@
 package io.mpreg.client.cache;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Payload;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ final class RemoteReservation implements CacheReservation {
     private final String key;
     private final String id;
     private final String generation;
+    private final boolean queues;
     private final PutOptions options;
     private final @Nullable Object correlation = Correlation.current().orElse(null);
     private final AtomicBoolean over = new AtomicBoolean();
@@ -25,9 +28,16 @@ final class RemoteReservation implements CacheReservation {
      * Creates a reservation.
      *
      * @param id the node's id for it; empty if the node does not support reservations
+     * @param queues whether the node lets it wait for other loads
      */
     RemoteReservation(
-            RemoteCache region, String key, String id, String generation, PutOptions options) {
+            RemoteCache region,
+            String key,
+            String id,
+            String generation,
+            boolean queues,
+            PutOptions options) {
+        this.queues = queues;
         this.region = region;
         this.key = key;
         this.id = id;
@@ -65,5 +75,10 @@ final class RemoteReservation implements CacheReservation {
         if (over.compareAndSet(false, true) && !id.isEmpty()) {
             region.release(key, id);
         }
+    }
+
+    /** Waits for the loads of other clients, and returns their value if there is one. */
+    Optional<Payload> awaitTurn() {
+        return queues ? region.awaitTurn(key, id) : Optional.empty();
     }
 }

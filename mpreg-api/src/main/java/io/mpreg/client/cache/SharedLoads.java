@@ -5,9 +5,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.client.request.ClientFailures;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Cache loads in flight. Of the callers that miss a key at the same time, one loads and the others
@@ -24,8 +26,14 @@ public final class SharedLoads {
      * Loads a key, or waits for the load in flight.
      *
      * @param generation equal for callers that may share a value
+     * @param elsewhere waits for the loads of other clients
      */
-    public Payload join(String region, String key, String generation, Callable<Payload> load) {
+    public Payload join(
+            String region,
+            String key,
+            String generation,
+            Supplier<Optional<Payload>> elsewhere,
+            Callable<Payload> load) {
         Key place = new Key(region, key, generation);
         Flight mine = new Flight(Thread.currentThread(), new CompletableFuture<>());
         Flight leader = flights.putIfAbsent(place, mine);
@@ -36,7 +44,7 @@ public final class SharedLoads {
             return ClientFailures.await(leader.value());
         }
         try {
-            Payload payload = loaded(key, load);
+            Payload payload = elsewhere.get().orElseGet(() -> loaded(key, load));
             mine.value().complete(payload);
             return payload;
         } catch (RuntimeException | Error e) {

@@ -54,10 +54,6 @@ public record NodeConfiguration(
     private static final List<String> RESERVED_KEYS =
             List.of(
                     "mpreg.router.federation-timeout",
-                    "mpreg.cache.resolver",
-                    "mpreg.cache.max-tombstones",
-                    "mpreg.cache.tombstone-time",
-                    "mpreg.cache.check-timeout",
                     "mpreg.monitor.level.federation",
                     "mpreg.monitor.sampling.federation");
 

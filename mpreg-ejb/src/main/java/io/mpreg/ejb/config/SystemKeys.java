@@ -134,7 +134,10 @@ final class SystemKeys {
                         preset.triggers(),
                         CacheRules.TRIGGERS,
                         CacheRules::triggers),
-                coordination(preset.coordination()));
+                coordination(preset.coordination()),
+                keys.choice("mpreg.cache.mode", preset.mode()),
+                keys.choice("mpreg.cache.policy", preset.policy()),
+                keys.choice("mpreg.cache.conflict", preset.conflict()));
     }
 
     private CoordinationSettings coordination(CoordinationSettings preset) {
@@ -145,7 +148,8 @@ final class SystemKeys {
                 keys.duration("mpreg.cache.gossip-interval", preset.gossipInterval(), SHORT, DAY),
                 keys.duration(
                         "mpreg.cache.analytics-interval", preset.analyticsInterval(), SHORT, DAY),
-                keys.duration("mpreg.cache.check-timeout", preset.checkTimeout(), SHORT, DAY));
+                keys.duration("mpreg.cache.check-timeout", preset.checkTimeout(), SHORT, DAY),
+                keys.duration("mpreg.cache.quorum-time", preset.quorumTime(), INSTANT, YEAR));
     }
 
     MonitorSettings monitor() {

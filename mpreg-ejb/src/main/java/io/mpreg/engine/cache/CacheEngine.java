@@ -5,9 +5,12 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.cluster.FederatedInvalidation;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.PeerOutbox;
+import io.mpreg.engine.cache.member.ClusterPeers;
+import io.mpreg.engine.cache.member.MemberCache;
 import io.mpreg.engine.cache.operation.CacheContext;
 import io.mpreg.engine.cache.operation.CacheEventPublisher;
 import io.mpreg.engine.cache.operation.ChangeCause;
@@ -17,6 +20,8 @@ import io.mpreg.engine.cache.operation.InvalidationRule;
 import io.mpreg.engine.cache.operation.RegionClient;
 import io.mpreg.engine.cache.operation.RegionMetricsPublisher;
 import io.mpreg.engine.cache.region.CacheCluster;
+import io.mpreg.engine.cache.region.KeyCoordination;
+import io.mpreg.engine.cache.region.LocalLoadQueue;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.region.SharedRegionState;
@@ -26,6 +31,9 @@ import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.LastInvalidation;
+import io.mpreg.engine.cache.spi.RegionChange;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
@@ -36,14 +44,18 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,19 +122,23 @@ public final class CacheEngine implements AutoCloseable {
 
         CacheEventPublisher events =
                 new CacheEventPublisher(node, platform.clock(), ulids, router, monitor);
-        Regions regions = new Regions(settings, shared, this::attach);
+        Regions regions = new Regions(settings, shared, this::cluster);
+        KeyCoordination keys = new LocalLoadQueue(timers);
         if (peers.isPresent()) {
             PeerOutbox outbox = new PeerOutbox(node, platform.clock(), ulids, router, peers.get());
             PeerCluster joined =
                     new PeerCluster(settings, platform, regions, shared, events, outbox);
             this.cluster = joined;
             joined.listenTo(peers.get());
+            if (peers.get() instanceof ClusterPeers members) {
+                keys = new MemberCache(members, joined, regions, shared, platform);
+            }
         } else {
             this.cluster = new SingleNode(node.node(), regions);
         }
         this.cascade = new InvalidationCascade(regions, shared, events, cluster);
-        EntryLoader loading = new EntryLoader(shared, events, ulids, settings.loadTimeout());
-        this.core = new CacheContext(regions, cascade, loading, events, cluster);
+        EntryLoader loading = new EntryLoader(shared, events, ulids, settings.loadTimeout(), keys);
+        this.core = new CacheContext(regions, cascade, loading, events, cluster, keys);
         this.metrics =
                 new RegionMetricsPublisher(
                         regions,
@@ -136,7 +152,11 @@ public final class CacheEngine implements AutoCloseable {
                 FederatedInvalidation.pattern(node.cluster()),
                 new FederatedInvalidation(node.cluster(), cascade));
         for (InvalidationTrigger trigger : settings.triggers()) {
-            String id = "cache-rule-" + ulids.next();
+            // Equal on all nodes, so that a rule ignores the events that it caused on any of them.
+            String id =
+                    "cache-rule-"
+                            + UUID.nameUUIDFromBytes(
+                                    trigger.toString().getBytes(StandardCharsets.UTF_8));
             for (TopicPattern pattern : trigger.patterns()) {
                 subscribe(
                         pattern,
@@ -147,13 +167,24 @@ public final class CacheEngine implements AutoCloseable {
         this.timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
     }
 
+    /** Returns the transport over the links of a cluster, and registers its metric. */
+    public static CachePeers peers(
+            Cluster cluster,
+            Timers timers,
+            MemoryBudget memory,
+            BiConsumer<String, Supplier<? extends Number>> metrics) {
+        ClusterPeers peers = new ClusterPeers(cluster, timers, memory);
+        metrics.accept("cache.cluster.dropped", peers::dropped);
+        return peers;
+    }
+
     private void reclaim(long bytes) {
         core.regions().reclaim(bytes);
         cascade.processEvictions();
     }
 
-    private CacheCluster.RegionListener attach(Region region) {
-        return cluster.attach(region);
+    private CacheCluster cluster() {
+        return cluster;
     }
 
     private void tick() {
@@ -186,7 +217,10 @@ public final class CacheEngine implements AutoCloseable {
 
     RegionClient open(ClientContext context, String region, Optional<String> correlation) {
         return new RegionClient(
-                core, context, CacheNames.region(region), ChangeCause.of(correlation));
+                core,
+                context,
+                CacheNames.region(region),
+                ChangeCause.of(correlation, ChangeCause.Source.REQUEST, context.caller().owner()));
     }
 
     /** Returns the region clients of a caller, which should keep them for its lifetime. */
@@ -221,6 +255,58 @@ public final class CacheEngine implements AutoCloseable {
         return names;
     }
 
+    /** Returns the settings of a region, if it exists. */
+    public Optional<RegionSpec> spec(String region) {
+        return Optional.ofNullable(core.regions().find(region)).map(Region::spec);
+    }
+
+    /** Returns the inputs of an entry; none if the key has no entry. */
+    public Set<String> dependsOn(String region, String key) {
+        return Optional.ofNullable(core.regions().find(region))
+                .map(found -> found.peek(key))
+                .map(entry -> CacheNames.dependsOn(region, entry.attributes().inputs()))
+                .orElse(Set.of());
+    }
+
+    /** Returns the latest invalidation of a key, while this node remembers it. */
+    public Optional<LastInvalidation> lastInvalidation(String region, String key) {
+        return core.events().log().last(new KeyRef(region, key));
+    }
+
+    /**
+     * Sets the one watcher of the writes and invalidations that begin on this node. It runs on the
+     * caller's thread, without locks.
+     */
+    public void watchChanges(Predicate<String> regions, Consumer<RegionChange> watcher) {
+        core.events().changes().watch(regions, watcher);
+    }
+
+    /**
+     * Repeats another cluster's change without blocking or reporting it to the watcher. Only a
+     * replicated region takes the value.
+     */
+    public void applyForeign(ClientContext context, String cluster, RegionChange change) {
+        CacheClient region =
+                new RegionClient(
+                        core,
+                        context,
+                        CacheNames.region(change.region()),
+                        ChangeCause.of(change.correlation(), ChangeCause.Source.CLUSTER, cluster));
+        String selector = change.invalidation().value();
+        if (change.value().isPresent()
+                && spec(change.region()).map(RegionSpec::mode).orElse(settings.mode())
+                        == RegionSpec.Mode.REPLICATED) {
+            region.put(selector, change.value().get(), change.options().ifAbsent(false));
+            return;
+        }
+        switch (change.invalidation().by()) {
+            case KEY -> region.invalidate(selector);
+            case PATTERN -> region.invalidatePattern(selector);
+            case TAG -> region.invalidateTag(selector);
+            case DEPENDENCY -> region.invalidateDependency(selector);
+        }
+    }
+
     /** Returns the owner of a region; empty if it has none. */
     public String owner(String region) {
         return core.regions().owner(region);
@@ -252,6 +338,11 @@ public final class CacheEngine implements AutoCloseable {
                         options,
                         ChangeCause.of(correlation))
                 .map(place -> new LoadReservation(place, cascade));
+    }
+
+    /** Says goodbye to the peers while the links are still up. */
+    public void leave() {
+        core.keys().leave();
     }
 
     @Override

@@ -236,6 +236,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     private void handOver() {
+        systems.cache().leave();
         systems.replicas().leave();
     }
 

@@ -117,7 +117,13 @@ final class Systems implements AutoCloseable {
                                     ulids,
                                     router,
                                     monitor,
-                                    Optional.empty(),
+                                    cluster.map(
+                                            members ->
+                                                    CacheEngine.peers(
+                                                            members,
+                                                            platform.timers(),
+                                                            memory,
+                                                            monitor::gauge)),
                                     memory));
             store =
                     stores.isPresent()

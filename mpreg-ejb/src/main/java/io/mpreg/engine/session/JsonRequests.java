@@ -24,7 +24,7 @@ final class JsonRequests {
 
     /** Fields that are passed on as raw bytes. */
     private static final Set<String> RAW =
-            Set.of("payload", "value", "expected", "member", "commands");
+            Set.of("payload", "value", "expected", "member", "commands", "entries");
 
     /** Bytes of a skipped frame that are searched for request ids. */
     private static final int PREFIX_BYTES = 4 << 10;
@@ -148,7 +148,7 @@ final class JsonRequests {
         if (!session.admission().admit(answer, entry.rule())) {
             return;
         }
-        if (entry.mayBlock()) {
+        if (entry.mayBlock().test(handlers, fields)) {
             session.runOnWorker(() -> run(entry, fields, answer), answer::fail);
         } else {
             session.runInOrder(() -> run(entry, fields, answer), answer::fail);

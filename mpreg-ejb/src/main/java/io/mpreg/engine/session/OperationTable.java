@@ -11,6 +11,7 @@ import io.mpreg.engine.session.cache.CacheOperations;
 import io.mpreg.engine.session.core.BreakerRule;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.ProtocolOperation;
+import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
 import io.mpreg.engine.session.queue.TransactionOperations;
@@ -21,6 +22,7 @@ import io.mpreg.engine.session.topic.TopicOperations;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +87,9 @@ final class OperationTable {
      * @param rule its treatment while the breaker is open
      */
     record Entry(
-            ProtocolOperation<SessionHandlers> operation, boolean mayBlock, BreakerRule rule) {}
+            ProtocolOperation<SessionHandlers> operation,
+            BiPredicate<SessionHandlers, RequestFields> mayBlock,
+            BreakerRule rule) {}
 
     @Nullable Entry find(String op) {
         return entries.get(op);
@@ -109,15 +113,27 @@ final class OperationTable {
 
         @Override
         public Group<H> nonBlocking(String op, ProtocolOperation<H> operation) {
-            return add(op, operation, false);
+            return add(op, operation, (handlers, fields) -> false);
         }
 
         @Override
         public Group<H> blocking(String op, ProtocolOperation<H> operation) {
-            return add(op, operation, true);
+            return add(op, operation, (handlers, fields) -> true);
         }
 
-        private Group<H> add(String op, ProtocolOperation<H> operation, boolean mayBlock) {
+        @Override
+        public Group<H> blockingIf(
+                String op, BiPredicate<H, RequestFields> mayBlock, ProtocolOperation<H> operation) {
+            return add(
+                    op,
+                    operation,
+                    (handlers, fields) -> mayBlock.test(handler.apply(handlers), fields));
+        }
+
+        private Group<H> add(
+                String op,
+                ProtocolOperation<H> operation,
+                BiPredicate<SessionHandlers, RequestFields> mayBlock) {
             ProtocolOperation<SessionHandlers> bound =
                     (handlers, fields, answer) -> {
                         OperationActions.authorize(handlers.session().permissions(), op);

@@ -44,4 +44,9 @@ public final class HybridClock {
     public static long stamp(long latest, long millis) {
         return Math.max(latest, (millis << COUNTER_BITS) - 1);
     }
+
+    /** Returns the wall-clock part of a stamp. */
+    public static long millis(long stamp) {
+        return stamp >>> COUNTER_BITS;
+    }
 }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The number of writes of each node that a writer had seen. It orders updates without comparing the
@@ -75,6 +76,16 @@ public record VectorClock(Map<String, Long> counts) {
         Map<String, Long> merged = new HashMap<>(counts);
         other.counts.forEach((node, count) -> merged.merge(node, count, Math::max));
         return new VectorClock(merged);
+    }
+
+    /** Returns a clock with the counts of some nodes only. */
+    public VectorClock retain(Predicate<String> nodes) {
+        if (counts.keySet().stream().allMatch(nodes)) {
+            return this;
+        }
+        Map<String, Long> kept = new HashMap<>(counts);
+        kept.keySet().removeIf(nodes.negate());
+        return new VectorClock(kept);
     }
 
     /** Returns this clock's order relative to another. */

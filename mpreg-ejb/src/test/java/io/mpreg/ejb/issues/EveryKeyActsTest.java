@@ -53,6 +53,8 @@ class EveryKeyActsTest {
                     "DROP",
                     "DROP_NEWEST",
                     "HIGHEST_QUALITY",
+                    "REPLICATED",
+                    "LRU",
                     "PUT",
                     "DENY",
                     "PERMISSIVE",

@@ -101,6 +101,16 @@ final class InjectedCache implements CacheClient {
     }
 
     @Override
+    public Map<String, Value> getAll(Collection<String> keys) {
+        return cache().getAll(keys);
+    }
+
+    @Override
+    public int putAll(Map<String, ?> values, PutOptions options) {
+        return cache().putAll(values, options);
+    }
+
+    @Override
     public boolean remove(String key) {
         return cache().remove(key);
     }

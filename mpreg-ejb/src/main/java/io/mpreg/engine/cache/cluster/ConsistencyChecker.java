@@ -64,7 +64,7 @@ final class ConsistencyChecker {
             end(round);
             return check.result();
         }
-        outbox.broadcast(RegionTopics.coordination("consistency", name), question);
+        outbox.broadcast(question);
         outbox.publishLocally(RegionTopics.coordination("consistency", name), question);
         Timers.Timer timer = timers.schedule(timeout, () -> end(round));
         check.result().whenComplete((report, failure) -> timer.cancel());

@@ -8,6 +8,7 @@ import io.mpreg.engine.cache.operation.ChangeCause;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /**
  * Runs a user's consistency check, repairing differences between rounds.
@@ -116,14 +118,19 @@ final class ConsistencyRepair {
     private static CacheCheck check(ConsistencyReport report, int repaired) {
         Map<String, Long> nodes = new HashMap<>();
         for (Map.Entry<String, NodeState> node : report.nodes().entrySet()) {
-            nodes.put(node.getKey(), node.getValue().entries());
+            nodes.put(CachePeers.node(node.getKey()), node.getValue().entries());
         }
         return new CacheCheck(
                 report.keys(),
-                report.differences(),
+                report.differences().stream()
+                        .map(
+                                one ->
+                                        new CacheDifference(
+                                                one.key(), one.kind(), CachePeers.node(one.node())))
+                        .toList(),
                 report.cut(),
                 repaired,
                 nodes,
-                report.silent());
+                report.silent().stream().map(CachePeers::node).collect(Collectors.toSet()));
     }
 }

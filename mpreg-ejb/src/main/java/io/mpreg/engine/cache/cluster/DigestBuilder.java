@@ -24,11 +24,7 @@ final class DigestBuilder {
         fingerprints.put(region, fingerprint);
     }
 
-    boolean isEmpty() {
-        return sent.isEmpty();
-    }
-
-    PeerMessage.Digest digest() {
-        return new PeerMessage.Digest(sent, held, fingerprints);
+    PeerMessage.Digest digest(long definitions) {
+        return new PeerMessage.Digest(sent, held, fingerprints, definitions);
     }
 }

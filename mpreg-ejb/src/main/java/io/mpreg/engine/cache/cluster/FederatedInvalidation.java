@@ -57,11 +57,13 @@ public final class FederatedInvalidation implements RouteReceiver {
         }
         Invalidation invalidation = new Invalidation(by(message), value.get());
         if (invalidation.valid()) {
-            // The cause is local, because this node must pass the invalidation on to its peers.
             cascade.invalidate(
                     region.get(),
                     invalidation,
-                    ChangeCause.of(Optional.of(message.correlationId())));
+                    ChangeCause.of(
+                            Optional.of(message.correlationId()),
+                            ChangeCause.Source.CLUSTER,
+                            message.provenance().cluster()));
         }
     }
 

@@ -8,7 +8,6 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
-import io.mpreg.engine.topic.TopicName;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,6 +26,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     private final InvalidationCascade cascade;
     private final Object order = new Object();
     private final Map<String, Long> lastReceived = new HashMap<>();
+    private final long initial;
     private long sent;
 
     /** Set when a change happened while no peer was reachable. */
@@ -34,7 +34,8 @@ final class InvalidationCoordinator implements RegionCoordinator {
 
     InvalidationCoordinator(Region region, PeerOutbox outbox, InvalidationCascade cascade) {
         this.region = region;
-        this.sent = outbox.initialSequence();
+        this.initial = outbox.initialSequence();
+        this.sent = initial;
         this.outbox = outbox;
         this.cascade = cascade;
     }
@@ -58,10 +59,10 @@ final class InvalidationCoordinator implements RegionCoordinator {
         }
         synchronized (order) {
             countUnsent();
+            long previous = latest();
             sent++;
             outbox.broadcast(
-                    topic(by, value),
-                    new PeerMessage.Invalidate(region.name(), sent, by.name(), value));
+                    new PeerMessage.Invalidate(region.name(), previous, sent, by.name(), value));
         }
     }
 
@@ -75,27 +76,23 @@ final class InvalidationCoordinator implements RegionCoordinator {
         }
     }
 
-    private TopicName topic(Invalidation.By by, String value) {
-        return by == Invalidation.By.KEY
-                ? region.topics().invalidation(value)
-                : region.topics().writes().topic();
-    }
-
     @Override
     public void receive(String from, PeerMessage message) {
         if (message instanceof PeerMessage.Invalidate invalidate) {
-            if (invalidate.sequence() > 0 && missed(from, invalidate.sequence() - 1)) {
-                dropAll();
+            if (missed(from, invalidate.previous())) {
+                dropAll(from);
             }
             arrived(from, invalidate.sequence());
             cascade.invalidate(
                     region.name(),
                     new Invalidation(Invalidation.By.valueOf(invalidate.by()), invalidate.value()),
-                    ChangeCause.ofPeer());
+                    ChangeCause.ofPeer(from));
         } else if (message instanceof PeerMessage.Write write) {
             // The peer replicates this region and this node does not. The local entry is stale.
             cascade.invalidate(
-                    region.name(), Invalidation.key(write.record().key()), ChangeCause.ofPeer());
+                    region.name(),
+                    Invalidation.key(write.record().key()),
+                    ChangeCause.ofPeer(from));
         }
     }
 
@@ -103,7 +100,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public void digestReceived(String from, PeerMessage.Digest digest) {
         long sequence = digest.sent().getOrDefault(region.name(), 0L);
         if (missed(from, sequence)) {
-            dropAll();
+            dropAll(from);
             arrived(from, sequence);
         }
     }
@@ -112,7 +109,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public void digest(DigestBuilder parts) {
         synchronized (order) {
             countUnsent();
-            parts.invalidating(region.name(), sent);
+            parts.invalidating(region.name(), latest());
         }
     }
 
@@ -131,6 +128,11 @@ final class InvalidationCoordinator implements RegionCoordinator {
         }
     }
 
+    /** Returns the number of the latest message; 0 for none. */
+    private long latest() {
+        return sent == initial ? 0 : sent;
+    }
+
     private boolean missed(String from, long sequence) {
         synchronized (order) {
             return sequence > lastReceived.getOrDefault(from, 0L);
@@ -143,9 +145,9 @@ final class InvalidationCoordinator implements RegionCoordinator {
         }
     }
 
-    private void dropAll() {
+    private void dropAll(String from) {
         region.counters().countGap();
-        cascade.invalidate(region.name(), Invalidation.pattern("#"), ChangeCause.ofPeer());
+        cascade.invalidate(region.name(), Invalidation.pattern("#"), ChangeCause.ofPeer(from));
     }
 
     @Override

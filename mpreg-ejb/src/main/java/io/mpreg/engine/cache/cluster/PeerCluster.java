@@ -6,6 +6,7 @@ import io.mpreg.engine.cache.operation.CacheEventPublisher;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.CacheCluster;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionDefinition;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.CachePeers;
@@ -27,6 +28,7 @@ public final class PeerCluster implements CacheCluster {
     private final CacheEventPublisher events;
     private final PeerOutbox outbox;
     private final InvalidationCascade cascade;
+    private final RegionDirectory directory;
     private final PeerInbox inbox;
     private final ConsistencyRepair repairs;
     private final PeerFetcher fetcher;
@@ -45,7 +47,8 @@ public final class PeerCluster implements CacheCluster {
         this.cascade = new InvalidationCascade(regions, shared, events, this);
         Duration timeout = settings.coordination().checkTimeout();
         ConsistencyChecker consistency = new ConsistencyChecker(outbox, platform.timers(), timeout);
-        this.inbox = new PeerInbox(regions, cascade, outbox, consistency);
+        this.directory = new RegionDirectory(regions, cascade, outbox);
+        this.inbox = new PeerInbox(regions, directory, cascade, outbox, consistency);
         this.repairs = new ConsistencyRepair(regions, cascade, consistency, platform);
         this.fetcher = new PeerFetcher(outbox, platform, timeout);
     }
@@ -53,6 +56,22 @@ public final class PeerCluster implements CacheCluster {
     /** Starts to receive messages from peers. */
     public void listenTo(CachePeers peers) {
         peers.deliverTo(inbox::receive);
+    }
+
+    /** Sends the regions and their progress to a peer that is new or has missed messages. */
+    public void greet(String peer) {
+        directory.sendAll(peer, false);
+        outbox.send(peer, inbox.digest());
+    }
+
+    /** Returns the keys of a replicated region. */
+    public static ReplicatedKeys keys(Region region) {
+        return ((ReplicationCoordinator) region.listener()).keys();
+    }
+
+    @Override
+    public RegionDefinition define(RegionDefinition wanted) {
+        return directory.define(wanted);
     }
 
     @Override
@@ -71,13 +90,13 @@ public final class PeerCluster implements CacheCluster {
         if (region != null) {
             RegionCoordinator.of(region).invalidated(invalidation);
         } else {
-            outbox.invalidateElsewhere(name, invalidation);
+            directory.invalidateUnknown(name, invalidation);
         }
     }
 
     @Override
     public void regionRemoved(String region) {
-        outbox.removeElsewhere(region);
+        directory.remove(region);
     }
 
     @Override
@@ -92,6 +111,7 @@ public final class PeerCluster implements CacheCluster {
 
     @Override
     public void tick() {
+        directory.tick();
         inbox.tick();
     }
 }

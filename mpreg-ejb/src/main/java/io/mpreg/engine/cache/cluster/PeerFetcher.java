@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cache.PeerWarmUp;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -60,7 +61,9 @@ final class PeerFetcher {
                 (count, failure) -> {
                     timer.cancel();
                     if (failure == null) {
-                        result.complete(new PeerWarmUp(Optional.of(peer), count, region.size()));
+                        result.complete(
+                                new PeerWarmUp(
+                                        Optional.of(CachePeers.node(peer)), count, region.size()));
                     } else {
                         next(region, peers, result);
                     }

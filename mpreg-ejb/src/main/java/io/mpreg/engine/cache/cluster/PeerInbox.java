@@ -1,21 +1,15 @@
 package io.mpreg.engine.cache.cluster;
 
-import io.mpreg.api.Correlation;
-import io.mpreg.api.Headers;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregProtocolException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
-import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.operation.ChangeCause;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.Region;
-import io.mpreg.engine.cache.region.RegionTopics;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.spi.Invalidation;
-import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.time.VectorClock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +24,7 @@ final class PeerInbox {
     private static final int REPEATS = 2;
 
     private final Regions regions;
+    private final RegionDirectory directory;
     private final InvalidationCascade cascade;
     private final PeerOutbox outbox;
     private final ConsistencyChecker consistency;
@@ -39,24 +34,22 @@ final class PeerInbox {
 
     PeerInbox(
             Regions regions,
+            RegionDirectory directory,
             InvalidationCascade cascade,
             PeerOutbox outbox,
             ConsistencyChecker consistency) {
         this.regions = regions;
+        this.directory = directory;
         this.cascade = cascade;
         this.outbox = outbox;
         this.consistency = consistency;
     }
 
-    /** Handles a peer's message under that message's correlation id. */
-    void receive(String from, UnifiedMessage message) {
-        Object before = Correlation.enter(message.headers().values().get(Headers.CORRELATION_ID));
+    void receive(String from, Payload message) {
         try {
-            received(from, PeerMessageCodec.read(message.payload(), outbox.clock().nanos()));
+            received(from, PeerMessageCodec.read(message, outbox.clock().nanos()));
         } catch (MpregProtocolException | MpregRequestException | IllegalArgumentException e) {
             // The message is damaged or of another version. The next digest reveals the gap.
-        } finally {
-            Correlation.leave(before);
         }
     }
 
@@ -67,54 +60,31 @@ final class PeerInbox {
             answer(from, check);
         } else if (sent instanceof PeerMessage.Checked checked) {
             consistency.received(from, checked);
-        } else if (sent instanceof PeerMessage.Remove remove) {
-            cascade.removeRegion(remove.region(), ChangeCause.ofPeer());
-        } else if (regions.find(sent.region()) != null || !regions.wasRemoved(sent.region())) {
+        } else if (sent instanceof PeerMessage.Definitions definitions) {
+            directory.receive(from, definitions);
+        } else {
             regional(from, sent);
         }
     }
 
     private void regional(String from, PeerMessage sent) {
         Region region = regions.find(sent.region());
-        if (region == null && sent instanceof PeerMessage.State state) {
-            region = make(state);
-        }
         if (region != null) {
             RegionCoordinator.of(region).receive(from, sent);
         } else if (sent instanceof PeerMessage.Invalidate invalidate) {
             cascade.invalidate(
                     invalidate.region(),
                     new Invalidation(Invalidation.By.valueOf(invalidate.by()), invalidate.value()),
-                    ChangeCause.ofPeer());
-        } else if (sent instanceof PeerMessage.Write) {
-            outbox.send(
-                    from,
-                    RegionTopics.coordination("repair", sent.region()),
-                    new PeerMessage.Ask(
-                            sent.region(), 0, VectorClock.ZERO, RegionFingerprints.UNKNOWN));
+                    ChangeCause.ofPeer(from));
         }
-    }
-
-    private @Nullable Region make(PeerMessage.State state) {
-        try {
-            regions.create(state.region(), state.spec());
-        } catch (MpregLimitException full) {
-            // No room for another region. The next digest that names it causes another attempt.
-        }
-        return regions.find(state.region());
     }
 
     private void compared(String from, PeerMessage.Digest digest) {
         for (Region region : regions.all()) {
             RegionCoordinator.of(region).digestReceived(from, digest);
         }
-        for (String name : digest.held().keySet()) {
-            if (regions.find(name) == null && !regions.wasRemoved(name)) {
-                outbox.send(
-                        from,
-                        RegionTopics.coordination("repair", name),
-                        new PeerMessage.Ask(name, 0, VectorClock.ZERO, RegionFingerprints.UNKNOWN));
-            }
+        if (digest.definitions() != directory.fingerprint()) {
+            directory.sendAll(from, true);
         }
     }
 
@@ -122,7 +92,6 @@ final class PeerInbox {
         Region region = regions.find(check.region());
         outbox.send(
                 from,
-                RegionTopics.coordination("consistency", check.region()),
                 region == null
                         ? PeerMessage.Checked.nothing(check.region(), check.round())
                         : CheckReplies.answer(region, check));
@@ -136,23 +105,25 @@ final class PeerInbox {
 
     /** Runs the coordinators' periodic work and sends the digest. */
     synchronized void tick() {
-        DigestBuilder parts = new DigestBuilder();
-        for (Region region : regions.all()) {
-            RegionCoordinator.of(region).tick();
-            RegionCoordinator.of(region).digest(parts);
-        }
+        regions.all().forEach(region -> RegionCoordinator.of(region).tick());
         List<String> others = outbox.others();
-        if (others.isEmpty() || parts.isEmpty()) {
+        if (others.isEmpty() || regions.all().isEmpty()) {
             return;
         }
-        PeerMessage.Digest digest = parts.digest();
+        PeerMessage.Digest digest = digest();
         repeated = digest.equals(last) ? repeated + 1 : 0;
         last = digest;
         if (repeated < REPEATS) {
-            outbox.broadcast(outbox.gossip(), digest);
+            outbox.broadcast(digest);
         } else {
-            outbox.send(others.get(Math.floorMod(turn++, others.size())), outbox.gossip(), digest);
+            outbox.send(others.get(Math.floorMod(turn++, others.size())), digest);
         }
         outbox.publishLocally(outbox.gossip(), digest);
+    }
+
+    PeerMessage.Digest digest() {
+        DigestBuilder parts = new DigestBuilder();
+        regions.all().forEach(region -> RegionCoordinator.of(region).digest(parts));
+        return parts.digest(directory.fingerprint());
     }
 }

@@ -7,11 +7,9 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
-import io.mpreg.engine.cache.region.RegionTopics;
 import io.mpreg.engine.cache.spi.CacheMessageClass;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.Invalidation;
-import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
@@ -23,6 +21,7 @@ import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Encodes peer messages and hands them to the transport.
@@ -66,30 +65,40 @@ public final class PeerOutbox {
         return clock;
     }
 
-    void broadcast(TopicName topic, PeerMessage message) {
-        peers.broadcast(message(topic, message));
+    long time() {
+        return peers.time();
     }
 
-    void send(String peer, TopicName topic, PeerMessage message) {
-        peers.send(peer, message(topic, message));
+    /** Returns whether an id is that of this node or of a reachable peer. */
+    boolean isMember(String id) {
+        return id.equals(peers.self()) || peers.others().contains(id);
+    }
+
+    void broadcast(PeerMessage message) {
+        peers.broadcast(encode(message));
+    }
+
+    void send(String peer, PeerMessage message) {
+        peers.send(peer, encode(message));
+    }
+
+    void transfer(String peer, String region, List<PeerMessage> parts) {
+        peers.transfer(
+                peer,
+                region,
+                parts.stream().<Supplier<Payload>>map(part -> () -> encode(part)).toList());
+    }
+
+    private Payload encode(PeerMessage message) {
+        return PeerMessageCodec.write(message, clock.nanos());
     }
 
     /** Broadcasts an invalidation for a region that this node does not have. */
     void invalidateElsewhere(String region, Invalidation invalidation) {
         if (!alone()) {
             broadcast(
-                    invalidation.by() == Invalidation.By.KEY
-                            ? RegionTopics.invalidation(new KeyRef(region, invalidation.value()))
-                            : Taxonomy.CACHE_COORDINATION.topic("invalidation", region),
                     new PeerMessage.Invalidate(
-                            region, 0, invalidation.by().name(), invalidation.value()));
-        }
-    }
-
-    /** Broadcasts the removal of a region. */
-    void removeElsewhere(String region) {
-        if (!alone()) {
-            broadcast(RegionTopics.coordination("remove", region), new PeerMessage.Remove(region));
+                            region, 0, 0, invalidation.by().name(), invalidation.value()));
         }
     }
 
@@ -107,7 +116,7 @@ public final class PeerOutbox {
 
     private UnifiedMessage message(TopicName topic, PeerMessage message) {
         CacheMessageClass kind = message.kind();
-        Payload payload = PeerMessageCodec.write(message, clock.nanos());
+        Payload payload = encode(message);
         return new UnifiedMessage(
                 ulids.next(),
                 topic,

@@ -9,8 +9,10 @@ import io.mpreg.engine.cache.operation.CacheEventPublisher;
 import io.mpreg.engine.cache.operation.ChangeCause;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.VectorClock;
 import io.mpreg.wire.Payloads;
 import java.util.ArrayList;
@@ -101,16 +103,17 @@ final class Replica {
             @Nullable RegionEntry visible,
             @Nullable RegionEntry gone,
             VectorClock known) {
-        ChangeCause cause = ChangeCause.ofPeer();
+        ChangeCause cause = ChangeCause.ofPeer(record.stamp().owner());
         if (visible != null) {
             events.replicated(visible, cause);
         }
         if (gone != null) {
-            events.invalidated(gone.id(), gone, cause);
+            region.counters().countInvalidation();
+            events.replicatedRemoval(gone.id(), cause);
         }
         if (record.state() == WriteRecord.State.GONE) {
             cascade.dropDependentsOfPeerKey(
-                    new KeyRef(region.name(), record.key()), entry -> knew(entry, known));
+                    new KeyRef(region.name(), record.key()), entry -> knew(entry, known), cause);
         }
         if (siblings.conflict()) {
             region.counters().countConflict();
@@ -134,14 +137,19 @@ final class Replica {
         return known.of(stamp.owner()) >= stamp.sequence();
     }
 
-    /** Drops the writes of the nodes whose sequences have a gap. */
+    /**
+     * Drops the writes of the nodes whose sequences have a gap. Agreed writes stay: a majority
+     * relies on this copy.
+     */
     void lost(List<String> owners) {
         List<KeyRef> dropped = new ArrayList<>();
         region.counters().countGap();
         records.forEach(
                 (key, held) -> {
                     for (WriteRecord record : held.siblings().records()) {
-                        if (record.isLive() && owners.contains(record.stamp().owner())) {
+                        if (record.isLive()
+                                && !record.stamp().agreed()
+                                && owners.contains(record.stamp().owner())) {
                             forget(record, dropped);
                         }
                     }
@@ -183,8 +191,8 @@ final class Replica {
 
     private static Map<String, @Nullable Object> describe(WriteRecord record) {
         Map<String, @Nullable Object> value = new LinkedHashMap<>();
-        value.put("node", record.stamp().owner());
-        value.put("writtenAt", record.stamp().millis());
+        value.put("node", CachePeers.node(record.stamp().owner()));
+        value.put("writtenAt", HybridClock.millis(record.stamp().time()));
         value.put("quality", record.stamp().quality());
         value.put("present", record.isLive());
         WriteContent content = record.content();

@@ -1,12 +1,9 @@
 package io.mpreg.engine.cache.cluster;
 
-import io.mpreg.engine.cache.cluster.WriteTable.KeyState;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.cluster.protocol.ReplicationProgress;
-import io.mpreg.engine.cache.cluster.protocol.Siblings;
 import io.mpreg.engine.cache.cluster.protocol.SweepLog;
-import io.mpreg.engine.cache.cluster.protocol.WriteContent;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
 import io.mpreg.engine.cache.operation.CacheEventPublisher;
@@ -21,13 +18,13 @@ import io.mpreg.engine.time.VectorClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates a region in REPLICATED mode, where every node holds every entry.
  *
- * <p><b>Threads.</b> Thread-safe. Lock order: the key lock, then {@code order}.
+ * <p><b>Threads.</b> Thread-safe. Lock order: the key lock, then the monitor of {@code progress}.
  */
 final class ReplicationCoordinator implements RegionCoordinator {
 
@@ -40,12 +37,15 @@ final class ReplicationCoordinator implements RegionCoordinator {
     private final WriteTable records;
     private final Replica replica;
     private final StateTransfer transfer;
-    private final Object order = new Object();
     private final ReplicationProgress progress = new ReplicationProgress();
     private final SweepLog sweeps;
     private final ComparisonPolicy mismatches = new ComparisonPolicy();
     private final PendingFetches fetches = new PendingFetches();
-    private long own;
+    private final FormerWriters former;
+    private final ReplicatedKeys keys;
+
+    /** Whether a peer has sent its entries once. */
+    private boolean warm;
 
     /** The latest rounds that were comparisons. */
     private final Deque<Long> comparisons = new ArrayDeque<>();
@@ -57,7 +57,6 @@ final class ReplicationCoordinator implements RegionCoordinator {
             InvalidationCascade cascade,
             CacheEventPublisher events) {
         this.region = region;
-        this.own = outbox.initialSequence();
         this.outbox = outbox;
         this.cascade = cascade;
         this.records =
@@ -68,22 +67,15 @@ final class ReplicationCoordinator implements RegionCoordinator {
                         settings.coordination().tombstoneTime().toNanos(),
                         region.heap());
         this.replica = new Replica(region, records, outbox, cascade, events);
+        this.former = new FormerWriters(settings.coordination().tombstoneTime());
+        this.keys = new ReplicatedKeys(region, outbox, records, replica, progress, former);
         this.sweeps = new SweepLog(region.name());
         this.transfer = new StateTransfer(region, outbox, records);
     }
 
     @Override
     public void wrote(RegionEntry entry) {
-        WriteContent content = new WriteContent(entry.value(), entry.attributes());
-        double quality = entry.attributes().quality();
-        replicate(
-                entry.key(),
-                quality,
-                stamp -> WriteRecord.live(entry.key(), stamp, content),
-                entry);
-        if (!region.holds(entry)) {
-            records.evicted(entry, outbox.clock().nanos());
-        }
+        keys.replicate(entry.key(), entry);
     }
 
     @Override
@@ -94,7 +86,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
     @Override
     public void dropped(String key) {
         // Replicated even if the key is unknown here, because a peer may still have it.
-        replicate(key, 0, stamp -> WriteRecord.gone(key, stamp), null);
+        keys.replicate(key, null);
     }
 
     @Override
@@ -102,33 +94,8 @@ final class ReplicationCoordinator implements RegionCoordinator {
         records.evicted(entry, outbox.clock().nanos());
     }
 
-    private interface RecordFactory {
-        WriteRecord of(WriteStamp stamp);
-    }
-
-    private void replicate(
-            String key, double quality, RecordFactory record, @Nullable RegionEntry visible) {
-        KeyState before = records.of(key);
-        long since = before == null ? 0 : before.siblings().millis() + 1;
-        VectorClock base = records.clock(before);
-        synchronized (order) {
-            own++;
-            WriteStamp stamp =
-                    new WriteStamp(
-                            outbox.self(),
-                            own,
-                            base.with(outbox.self(), own),
-                            Math.max(outbox.clock().millis(), since),
-                            quality);
-            WriteRecord sent = record.of(stamp);
-            records.put(key, new KeyState(Siblings.of(sent), visible), outbox.clock().nanos());
-            progress.holds(outbox.self(), own);
-            if (!outbox.alone()) {
-                outbox.broadcast(
-                        region.topics().writes().topic(),
-                        new PeerMessage.Write(region.name(), sent, progress.held()));
-            }
-        }
+    ReplicatedKeys keys() {
+        return keys;
     }
 
     @Override
@@ -138,10 +105,10 @@ final class ReplicationCoordinator implements RegionCoordinator {
                 invalidation.by() == Invalidation.By.KEY
                         ? Invalidation.By.DEPENDENCY
                         : invalidation.by();
-        synchronized (order) {
+        synchronized (progress) {
             PeerMessage.Sweep sweep = sweeps.append(by.name(), invalidation.value());
             if (!outbox.alone()) {
-                outbox.broadcast(region.topics().coordination("invalidation"), sweep);
+                outbox.broadcast(sweep);
             }
         }
     }
@@ -156,7 +123,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
             answer(from, missed);
         } else if (message instanceof PeerMessage.Ask ask) {
             VectorClock held;
-            synchronized (order) {
+            synchronized (progress) {
                 held = progress.held();
             }
             transfer.answer(from, ask, held);
@@ -168,7 +135,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
     private void received(String from, PeerMessage.Write write) {
         WriteStamp stamp = write.record().stamp();
         boolean gap;
-        synchronized (order) {
+        synchronized (progress) {
             if (progress.had(stamp.owner(), stamp.sequence())) {
                 // A duplicate. It could look new if the write that replaced it is forgotten.
                 return;
@@ -179,10 +146,12 @@ final class ReplicationCoordinator implements RegionCoordinator {
             replica.lost(List.of(stamp.owner()));
         }
         replica.apply(write.record(), write.known());
-        synchronized (order) {
+        boolean incomplete;
+        synchronized (progress) {
             progress.arrived(stamp.owner(), stamp.sequence());
+            incomplete = progress.lacks(from);
         }
-        if (gap) {
+        if (gap || (incomplete && !transfer.isUnderWay())) {
             ask(from);
         }
         cascade.processEvictions();
@@ -192,9 +161,9 @@ final class ReplicationCoordinator implements RegionCoordinator {
         cascade.invalidate(
                 region.name(),
                 new Invalidation(Invalidation.By.valueOf(sweep.by()), sweep.value()),
-                ChangeCause.ofPeer());
+                ChangeCause.ofPeer(from));
         boolean misses;
-        synchronized (order) {
+        synchronized (progress) {
             sweeps.arrived(sweep, from);
             misses = sweeps.misses(from);
         }
@@ -205,37 +174,36 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     private void askSweeps(String peer) {
         PeerMessage.Missed question;
-        synchronized (order) {
+        synchronized (progress) {
             question = new PeerMessage.Missed(region.name(), sweeps.held(peer));
         }
-        outbox.send(peer, region.topics().coordination("repair"), question);
+        outbox.send(peer, question);
     }
 
     private void answer(String from, PeerMessage.Missed missed) {
         List<PeerMessage.Sweep> again;
-        synchronized (order) {
+        synchronized (progress) {
             again = sweeps.after(missed.held());
         }
-        again.forEach(
-                sweep -> outbox.send(from, region.topics().coordination("invalidation"), sweep));
+        again.forEach(sweep -> outbox.send(from, sweep));
     }
 
     private void received(String from, PeerMessage.State state) {
         boolean compares;
-        synchronized (order) {
+        synchronized (progress) {
             compares = comparisons.contains(state.round());
         }
         boolean repaired = false;
         int visible = 0;
         for (WriteRecord record : state.records()) {
-            boolean had = had(record.stamp());
+            boolean had = keys.had(record.stamp());
             boolean isNew = received(record, state, had, compares);
             repaired |= had && isNew;
             visible += isNew && record.isLive() ? 1 : 0;
         }
         fetches.arrived(state, visible);
         boolean awaited;
-        synchronized (order) {
+        synchronized (progress) {
             awaited = progress.awaits(state.round());
         }
         if (awaited && transfer.complete(state)) {
@@ -244,12 +212,13 @@ final class ReplicationCoordinator implements RegionCoordinator {
                 repaired |= !dead.isEmpty();
                 replica.forget(dead);
             }
-            synchronized (order) {
-                progress.answered(state.round(), state.held());
+            synchronized (progress) {
+                progress.answered(state.round(), state.held().retain(this::isTracked));
+                warm = true;
             }
         }
         if (compares && repaired) {
-            synchronized (order) {
+            synchronized (progress) {
                 mismatches.repaired(from);
             }
         }
@@ -264,17 +233,11 @@ final class ReplicationCoordinator implements RegionCoordinator {
             WriteRecord record, PeerMessage.State state, boolean had, boolean compares) {
         boolean believed = !had || records.of(record.key()) != null;
         if (!believed && !compares && records.mayHaveBeenEvicted(record.stamp())) {
-            synchronized (order) {
+            synchronized (progress) {
                 believed = !progress.ahead(state.held());
             }
         }
         return believed && replica.apply(record, state.held());
-    }
-
-    private boolean had(WriteStamp stamp) {
-        synchronized (order) {
-            return progress.had(stamp.owner(), stamp.sequence());
-        }
     }
 
     @Override
@@ -287,18 +250,19 @@ final class ReplicationCoordinator implements RegionCoordinator {
         boolean incomplete;
         boolean misses;
         boolean comparisonDue;
-        synchronized (order) {
+        synchronized (progress) {
             sweeps.heard(from, digest.sent().getOrDefault(region.name(), 0L));
             misses = sweeps.misses(from);
             gap = progress.heard(from, theirs.of(from));
-            theirs.counts()
+            theirs.retain(this::isTracked)
+                    .counts()
                     .forEach(
                             (owner, sequence) -> {
                                 if (!owner.equals(from) && !owner.equals(outbox.self())) {
                                     progress.reportedByOther(owner, sequence);
                                 }
                             });
-            incomplete = progress.incomplete();
+            incomplete = progress.incomplete() || (!warm && !theirs.counts().isEmpty());
             comparisonDue = !gap && !incomplete && comparisonDue(from, theirs, digest);
         }
         if (misses) {
@@ -307,7 +271,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         if (gap) {
             replica.lost(List.of(from));
             ask(from);
-        } else if (incomplete) {
+        } else if (incomplete && !transfer.isUnderWay()) {
             ask(from);
         } else if (comparisonDue) {
             compare(from);
@@ -320,13 +284,15 @@ final class ReplicationCoordinator implements RegionCoordinator {
             mismatches.agrees(from);
             return false;
         }
-        return mismatches.differs(from, theirs.equals(progress.held()));
+        return mismatches.differs(
+                from,
+                theirs.retain(outbox::isMember).equals(progress.held().retain(outbox::isMember)));
     }
 
     /** Asks a peer for the parts whose fingerprints differ. */
     private void compare(String peer) {
         PeerMessage.Ask question;
-        synchronized (order) {
+        synchronized (progress) {
             long round = progress.ask();
             comparisons.add(round);
             if (comparisons.size() > COMPARISONS) {
@@ -341,21 +307,43 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     @Override
     public void detached() {
-        synchronized (order) {
-            outbox.retireSequence(own);
-        }
+        keys.detached();
     }
 
     @Override
     public void tick() {
         records.purge(outbox.clock().nanos());
         List<String> overdue;
-        synchronized (order) {
+        synchronized (progress) {
             overdue = progress.overdue();
             mismatches.retain(outbox.others());
         }
         if (!overdue.isEmpty()) {
             replica.lost(overdue);
+        }
+        forgetFormerWriters();
+    }
+
+    /**
+     * Returns whether a peer's word on a writer counts. A forgotten writer must not return by
+     * gossip.
+     */
+    private boolean isTracked(String writer) {
+        return outbox.isMember(writer) || progress.writers().contains(writer);
+    }
+
+    private void forgetFormerWriters() {
+        Set<String> due;
+        synchronized (progress) {
+            due = former.due(progress.writers(), outbox::isMember, outbox.clock().nanos());
+        }
+        if (!due.isEmpty()) {
+            due.removeAll(records.writers());
+            synchronized (progress) {
+                progress.writers().removeAll(due);
+                sweeps.forget(due);
+                records.retainWriters(progress.writers());
+            }
         }
     }
 
@@ -364,7 +352,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
     }
 
     private PeerMessage.Ask question() {
-        synchronized (order) {
+        synchronized (progress) {
             // Also ask for this node's own writes, which it may no longer have.
             VectorClock held = progress.held().with(outbox.self(), 0);
             return new PeerMessage.Ask(
@@ -385,7 +373,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     @Override
     public void digest(DigestBuilder parts) {
-        synchronized (order) {
+        synchronized (progress) {
             parts.replicated(
                     region.name(), sweeps.count(), progress.held(), records.fingerprints().whole());
         }
@@ -398,12 +386,12 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     @Override
     public long fingerprint(String key) {
-        return records.fingerprint(key, records.of(key));
+        return keys.fingerprint(key);
     }
 
     @Override
     public VectorClock held() {
-        synchronized (order) {
+        synchronized (progress) {
             return progress.held();
         }
     }

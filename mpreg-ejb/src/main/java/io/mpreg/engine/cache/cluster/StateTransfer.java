@@ -8,6 +8,7 @@ import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.time.VectorClock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,11 +28,14 @@ final class StateTransfer {
     private static final int PART_BYTES = 256 << 10;
 
     private static final int MAX_PARTIAL_REPLIES = 16;
+    private static final long SILENCE_NANOS = Duration.ofMillis(900).toNanos();
 
     private final Region region;
     private final PeerOutbox outbox;
     private final WriteTable records;
     private final Map<Long, PartialReply> answers = new LinkedHashMap<>();
+    private volatile boolean expecting;
+    private volatile long lastSign;
 
     /** The parts of a reply received so far. */
     private static final class PartialReply {
@@ -45,8 +49,19 @@ final class StateTransfer {
         this.records = records;
     }
 
+    /** Returns whether a reply is expected or arriving, so that another request would repeat it. */
+    boolean isUnderWay() {
+        return expecting && outbox.clock().nanos() - lastSign < SILENCE_NANOS;
+    }
+
+    private void expect(boolean more) {
+        lastSign = outbox.clock().nanos();
+        expecting = more;
+    }
+
     void ask(String peer, PeerMessage.Ask question) {
-        outbox.send(peer, region.topics().coordination("repair"), question);
+        expect(true);
+        outbox.send(peer, question);
         outbox.publishLocally(region.topics().coordination("repair"), question);
     }
 
@@ -78,21 +93,20 @@ final class StateTransfer {
                 });
         // Read last, so that it covers writes that were evicted during the iteration.
         VectorClock left = records.evictedAndForgotten();
+        List<PeerMessage> parts = new ArrayList<>();
         for (int part = 0; part < packets.size(); part++) {
-            outbox.send(
-                    asker,
-                    region.topics().coordination("state"),
+            parts.add(
                     new PeerMessage.State(
                             region.name(),
                             ask.round(),
                             held,
-                            region.spec(),
                             left,
                             complete,
                             part,
                             packets.size(),
                             packets.get(part)));
         }
+        outbox.transfer(asker, region.name(), parts);
     }
 
     private static boolean lacks(VectorClock held, WriteStamp stamp) {
@@ -127,6 +141,7 @@ final class StateTransfer {
                 answer.seen.computeIfAbsent(record.key(), k -> new HashSet<>()).add(record.stamp());
             }
         }
+        expect(state.part() + 1 < state.parts());
         return answer.parts.add(state.part()) && answer.parts.size() == state.parts();
     }
 

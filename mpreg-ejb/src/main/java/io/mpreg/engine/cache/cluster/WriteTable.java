@@ -8,7 +8,9 @@ import io.mpreg.engine.cache.region.RegionHeap;
 import io.mpreg.engine.cache.spi.ConflictResolver;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
+import java.util.HashSet;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -146,6 +148,24 @@ final class WriteTable {
             heap.add(-TOMBSTONE_BYTES - tombstone.key().length());
             table.computeIfPresent(
                     tombstone.key(), (key, held) -> held.visible() != null ? held : forget(held));
+        }
+    }
+
+    /** Returns the nodes that have a write in the table. */
+    Set<String> writers() {
+        Set<String> writers = new HashSet<>();
+        for (KeyState held : table.values()) {
+            held.siblings().records().forEach(record -> writers.add(record.stamp().owner()));
+        }
+        return writers;
+    }
+
+    /** Removes all other nodes from the clocks of forgotten writes. */
+    void retainWriters(Set<String> writers) {
+        synchronized (forgetting) {
+            floor = floor.retain(writers::contains);
+            forgotten = forgotten.retain(writers::contains);
+            evictedAndForgotten = evictedAndForgotten.retain(writers::contains);
         }
     }
 

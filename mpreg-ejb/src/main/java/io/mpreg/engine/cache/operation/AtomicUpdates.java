@@ -4,6 +4,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cache.PutReceipt;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.engine.cache.region.Region;
@@ -35,6 +38,36 @@ final class AtomicUpdates {
         this.core = core;
         this.context = context;
         this.cause = cause;
+    }
+
+    /**
+     * Returns whether an atomic operation on a region, which need not exist, waits for other nodes.
+     */
+    boolean blocks(@Nullable Region region) {
+        return region != null
+                ? region.isReplicated()
+                : core.keys().isJoining()
+                        || (core.keys().isClustered()
+                                && core.regions().settings().mode() == RegionSpec.Mode.REPLICATED);
+    }
+
+    /** Lets a node that has just started learn of a region before it creates or changes it. */
+    void awaitJoin(@Nullable Region region) {
+        if (blocks(region)) {
+            core.keys().awaitJoin();
+        }
+    }
+
+    PutReceipt putIfAbsent(Region region, String key, Payload value, PutOptions options) {
+        return change(
+                region,
+                key,
+                (before, writer) ->
+                        before != null
+                                ? new PutReceipt(false, before.version())
+                                : new PutReceipt(
+                                        true,
+                                        writer.write(value, region.attributes(options)).version()));
     }
 
     AtomicResult atomic(
@@ -86,9 +119,7 @@ final class AtomicUpdates {
             }
         }
         Region region = present == null ? obtain.get() : present;
-        return change(
-                region,
-                key,
+        BiFunction<@Nullable RegionEntry, Region.Writer, StructureResult> apply =
                 (before, writer) -> {
                     MutableStructure own = before == null ? null : before.structure();
                     boolean inPlace = own != null && own.type() == type && fits(region, own, given);
@@ -106,7 +137,10 @@ final class AtomicUpdates {
                         writer.write(live);
                     }
                     return result;
-                });
+                };
+        return RegionRights.onlyReads(operation)
+                ? finish(region.change(key, apply))
+                : change(region, key, apply);
     }
 
     /*
@@ -119,9 +153,13 @@ final class AtomicUpdates {
 
     private <R> R change(
             Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
-        Region.Changed<R> changed = region.change(key, change);
+        return finish(core.keys().change(region, key, change));
+    }
+
+    private <R> R finish(Region.Changed<R> changed) {
         if (changed.written() != null) {
             core.events().written(changed.written(), cause.orCurrent());
+            core.events().changes().wrote(changed.written(), cause);
         }
         core.cascade().processEvictions();
         return changed.result();

@@ -3,6 +3,7 @@ package io.mpreg.engine.cache.operation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cache.region.CacheCluster;
+import io.mpreg.engine.cache.region.KeyCoordination;
 import io.mpreg.engine.cache.region.Regions;
 
 /**
@@ -17,6 +18,7 @@ public final class CacheContext {
     private final EntryLoader loader;
     private final CacheEventPublisher events;
     private final CacheCluster cluster;
+    private final KeyCoordination keys;
     private volatile boolean closed;
 
     public CacheContext(
@@ -24,7 +26,9 @@ public final class CacheContext {
             InvalidationCascade cascade,
             EntryLoader loading,
             CacheEventPublisher events,
-            CacheCluster cluster) {
+            CacheCluster cluster,
+            KeyCoordination keys) {
+        this.keys = keys;
         this.regions = regions;
         this.cascade = cascade;
         this.loader = loading;
@@ -44,12 +48,16 @@ public final class CacheContext {
         return loader;
     }
 
-    CacheEventPublisher events() {
+    public CacheEventPublisher events() {
         return events;
     }
 
     CacheCluster cluster() {
         return cluster;
+    }
+
+    public KeyCoordination keys() {
+        return keys;
     }
 
     public void ensureOpen() {
@@ -64,6 +72,7 @@ public final class CacheContext {
 
     public void close() {
         closed = true;
+        keys.close();
         regions.close();
     }
 }

@@ -49,15 +49,26 @@ public final class CacheEventPublisher {
     private final Monitor monitor;
     private final Provenance provenance;
     private final Ulid base;
+    private final InvalidationLog log = new InvalidationLog();
+    private final ChangeFeed changes;
 
     public CacheEventPublisher(
             NodeInfo node, Clock clock, UlidSource ulids, Router router, Monitor monitor) {
         this.clock = clock;
+        this.changes = new ChangeFeed(clock);
         this.ulids = ulids;
         this.router = router;
         this.monitor = monitor;
         this.base = ulids.next();
         this.provenance = Provenance.local(MpregSystem.CACHE, node.cluster());
+    }
+
+    public InvalidationLog log() {
+        return log;
+    }
+
+    public ChangeFeed changes() {
+        return changes;
     }
 
     void written(RegionEntry entry, ChangeCause cause) {
@@ -89,10 +100,17 @@ public final class CacheEventPublisher {
         publish(region, CacheEvent.PUT, entry.key(), entry, cause);
     }
 
-    /** Reports an entry received from a peer. */
+    /**
+     * Records an entry received from a peer. The peer's event reaches the subscribers of all nodes.
+     */
     public void replicated(RegionEntry entry, ChangeCause cause) {
         recordEvent("cache.replicated", entry.id(), cause);
-        publish(Region.of(entry), CacheEvent.PUT, entry.key(), entry, cause);
+    }
+
+    /** Records a removal received from a peer, which has published it. */
+    public void replicatedRemoval(KeyRef id, ChangeCause cause) {
+        log.record(id, cause, clock.millis());
+        recordEvent("cache.invalidated", id, cause);
     }
 
     /** Reports concurrent writes of a key, each described as a JSON tree. */
@@ -113,6 +131,7 @@ public final class CacheEventPublisher {
     }
 
     void removed(RegionEntry entry, ChangeCause cause) {
+        log.record(entry.id(), cause, clock.millis());
         recordEvent("cache.removed", entry.id(), cause);
         publish(Region.of(entry), CacheEvent.REMOVE, entry.key(), null, cause);
     }
@@ -122,7 +141,7 @@ public final class CacheEventPublisher {
         KeyRef id = new KeyRef(region.name(), "#");
         recordEvent("cache.region.removed", id, cause);
         TopicName topic = region.topics().coordination("remove");
-        if (router.reachesAnyone(topic, MessageKind.CACHE)) {
+        if (!cause.remote() && router.reachesAnyone(topic, MessageKind.CACHE)) {
             Map<String, @Nullable Object> body = new LinkedHashMap<>();
             body.put("event", "region.removed");
             body.put("region", region.name());
@@ -132,6 +151,7 @@ public final class CacheEventPublisher {
 
     /** Reports an invalidated key, whether or not this node had an entry for it. */
     public void invalidated(KeyRef id, @Nullable RegionEntry dropped, ChangeCause cause) {
+        log.record(id, cause, clock.millis());
         if (dropped != null) {
             recordEvent("cache.invalidated", id, cause);
         }

@@ -1,9 +1,13 @@
 package io.mpreg.engine.cache.operation;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.gate.ClientContext;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 record ClientReservation(
         EntryLoader.ReservedLoad load, InvalidationCascade cascade, ClientContext context)
-        implements CacheReservation {
+        implements CacheReservation, QueuedReservation {
+    @Override
+    public CompletableFuture<Optional<Payload>> turn() {
+        return load.turn();
+    }
 
     @Override
     public String generation() {

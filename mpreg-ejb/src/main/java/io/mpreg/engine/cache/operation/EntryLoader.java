@@ -3,10 +3,12 @@ package io.mpreg.engine.cache.operation;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.region.InFlightLoad;
+import io.mpreg.engine.cache.region.KeyCoordination;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.KeyRef;
@@ -18,10 +20,12 @@ import io.mpreg.engine.time.UlidSource;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntryLoader {
 
+    /**
+     * The longest wait of a remote client for its turn, which is below the timeout of its requests.
+     */
+    private static final Duration REMOTE_PATIENCE = Duration.ofSeconds(20);
+
+    private final KeyCoordination keys;
     private final SharedRegionState shared;
     private final CacheEventPublisher events;
     private final UlidSource ulids;
@@ -42,7 +52,9 @@ public final class EntryLoader {
             SharedRegionState shared,
             CacheEventPublisher events,
             UlidSource ulids,
-            Duration timeout) {
+            Duration timeout,
+            KeyCoordination keys) {
+        this.keys = keys;
         this.ulids = ulids;
         this.shared = shared;
         this.events = events;
@@ -79,7 +91,7 @@ public final class EntryLoader {
             }
             RegionEntry present = present(own, request.region());
             return present == null
-                    ? loadAndStore(own, request)
+                    ? loadInTurn(own, request)
                     : request.context().codec().decode(present.value(), request.type());
         }
     }
@@ -95,6 +107,16 @@ public final class EntryLoader {
             load.result().complete(InFlightLoad.LOOK_AGAIN);
         }
         return present;
+    }
+
+    private <T> @Nullable T loadInTurn(InFlightLoad load, Request<T> request) {
+        Optional<Payload> elsewhere = keys.awaitTurn(request.region(), load, timeout);
+        if (elsewhere.isEmpty()) {
+            return loadAndStore(load, request);
+        }
+        shared.loads().unregister(load);
+        load.result().complete(elsewhere.get());
+        return request.context().codec().decode(elsewhere.get(), request.type());
     }
 
     /** Reloads an entry on the caller's executor. After a failure the old entry stays. */
@@ -165,6 +187,7 @@ public final class EntryLoader {
         private final PutOptions options;
         private final ChangeCause cause;
         private final @Nullable RegionEntry old;
+        private final AtomicBoolean queued = new AtomicBoolean();
         private final long start = shared.clock().nanos();
 
         private ReservedLoad(
@@ -182,6 +205,17 @@ public final class EntryLoader {
 
         String generation() {
             return load.generation();
+        }
+
+        CompletableFuture<Optional<Payload>> turn() {
+            if (queued.getAndSet(true)) {
+                throw MpregRequestException.field(
+                        "reservation", "it has asked for its turn before");
+            }
+            return keys.turn(
+                    region,
+                    load,
+                    timeout.compareTo(REMOTE_PATIENCE) < 0 ? timeout : REMOTE_PATIENCE);
         }
 
         public PutOptions options() {

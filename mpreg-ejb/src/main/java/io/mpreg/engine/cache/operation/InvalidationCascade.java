@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InvalidationCascade {
 
+    /** The selection of entries whose input was evicted or has expired. */
+    private static final Invalidation LOST_INPUT = Invalidation.dependency("");
+
     private final Regions regions;
     private final SharedRegionState shared;
     private final CacheEventPublisher events;
@@ -48,16 +51,19 @@ public final class InvalidationCascade {
     }
 
     /** Carries out an invalidation and returns the number of entries dropped. */
-    public int invalidate(String name, Invalidation invalidation, ChangeCause cause) {
+    public int invalidate(String name, Invalidation invalidation, ChangeCause origin) {
+        ChangeCause cause = origin.selecting(invalidation);
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
             drop(name, invalidation, dropped);
+            notifyCluster(name, invalidation, cause);
         } finally {
             lock.unlock();
         }
-        if (invalidation.by() == Invalidation.By.KEY) {
+        // Only the origin reports a key without an entry, or rules would echo between nodes.
+        if (invalidation.by() == Invalidation.By.KEY && cause.isOriginal()) {
             KeyRef id = new KeyRef(name, invalidation.value());
             if (!dropped.containsKey(id)) {
                 events.invalidated(id, null, cause);
@@ -65,7 +71,7 @@ public final class InvalidationCascade {
         }
         announce(dropped, cause);
         processEvictions();
-        notifyCluster(name, invalidation, cause);
+        events.changes().invalidated(name, invalidation, cause);
         return dropped.size();
     }
 
@@ -115,7 +121,7 @@ public final class InvalidationCascade {
     }
 
     /** Drops the dependents of a key that a peer removed, except those the peer drops itself. */
-    public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent) {
+    public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent, ChangeCause cause) {
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         Lock lock = shared.cascadeLock();
         lock.lock();
@@ -133,7 +139,7 @@ public final class InvalidationCascade {
             lock.unlock();
         }
 
-        announce(dropped, ChangeCause.ofPeer());
+        announce(dropped, cause.selecting(Invalidation.dependency(id.toString())));
         processEvictions();
     }
 
@@ -155,12 +161,13 @@ public final class InvalidationCascade {
             lock.unlock();
         }
 
-        announce(dropped, ChangeCause.ofPeer());
+        announce(dropped, ChangeCause.ofPeer("").selecting(LOST_INPUT));
         processEvictions();
     }
 
     /** Removes the entry of a key and invalidates its dependents. */
-    boolean remove(KeyRef id, ChangeCause cause) {
+    boolean remove(KeyRef id, ChangeCause origin) {
+        ChangeCause cause = origin.selecting(Invalidation.key(id.key()));
         Region region = regions.find(id.region());
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         RegionEntry entry;
@@ -169,6 +176,7 @@ public final class InvalidationCascade {
         try {
             entry = region == null ? null : region.drop(id);
             dropDependents(List.of(id), Set.of(), dropped);
+            notifyCluster(id.region(), Invalidation.key(id.key()), cause);
         } finally {
             lock.unlock();
         }
@@ -178,18 +186,20 @@ public final class InvalidationCascade {
         }
         announce(dropped, cause);
         processEvictions();
-        notifyCluster(id.region(), Invalidation.key(id.key()), cause);
+        events.changes().invalidated(id.region(), Invalidation.key(id.key()), cause);
         return entry != null;
     }
 
     /** Removes all entries of a region and invalidates their dependents in other regions. */
-    long clear(Region region, ChangeCause cause) {
+    long clear(Region region, ChangeCause origin) {
+        ChangeCause cause = origin.selecting(Invalidation.pattern("#"));
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         List<RegionEntry> removed;
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
             removed = dropAll(region, region::drop, dropped);
+            notifyCluster(region.name(), Invalidation.pattern("#"), cause);
         } finally {
             lock.unlock();
         }
@@ -198,7 +208,7 @@ public final class InvalidationCascade {
         count += dropped.keySet().stream().filter(id -> id.region().equals(region.name())).count();
         announce(dropped, cause);
         processEvictions();
-        notifyCluster(region.name(), Invalidation.pattern("#"), cause);
+        events.changes().invalidated(region.name(), Invalidation.pattern("#"), cause);
         return count;
     }
 
@@ -207,7 +217,11 @@ public final class InvalidationCascade {
      *
      * @return whether the region existed
      */
-    public boolean removeRegion(String name, ChangeCause cause) {
+    public boolean removeRegion(String name, ChangeCause origin) {
+        ChangeCause cause = origin.selecting(Invalidation.pattern("#"));
+        if (!cause.remote()) {
+            cluster.regionRemoved(name);
+        }
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         List<RegionEntry> removed = new ArrayList<>();
         Region region;
@@ -228,9 +242,7 @@ public final class InvalidationCascade {
             processEvictions();
             events.removed(region, cause);
         }
-        if (!cause.remote()) {
-            cluster.regionRemoved(name);
-        }
+        events.changes().invalidated(name, Invalidation.pattern("#"), cause);
         return region != null;
     }
 
@@ -268,7 +280,8 @@ public final class InvalidationCascade {
         while ((orphaned = shared.nextOrphan()) != null) {
             if (Region.of(orphaned).dropLocally(orphaned.id(), orphaned::equals) != null) {
                 Region.of(orphaned).counters().countInvalidation();
-                events.invalidated(orphaned.id(), orphaned, ChangeCause.REQUEST);
+                events.invalidated(
+                        orphaned.id(), orphaned, ChangeCause.REQUEST.selecting(LOST_INPUT));
             }
         }
         SharedRegionState.Eviction left;

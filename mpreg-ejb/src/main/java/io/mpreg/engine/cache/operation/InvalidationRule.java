@@ -48,7 +48,12 @@ public final class InvalidationRule implements RouteReceiver {
                         .orElse(List.of());
         if (!passed.contains(id)) {
             ChangeCause cause =
-                    new ChangeCause(Optional.of(message.correlationId()), passed, false)
+                    new ChangeCause(
+                                    Optional.of(message.correlationId()),
+                                    passed,
+                                    ChangeCause.Source.RULE,
+                                    message.topic().value(),
+                                    null)
                             .through(id);
             cascade.invalidate(region, invalidation, cause);
         }

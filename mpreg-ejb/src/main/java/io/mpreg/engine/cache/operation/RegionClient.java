@@ -26,6 +26,7 @@ import io.mpreg.api.cache.WarmUp;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionCounters;
 import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.KeyRef;
@@ -37,6 +38,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class RegionClient implements CacheClient, RegionDifferences {
+public final class RegionClient implements CacheClient, RegionDifferences, ClusteredRegion {
 
     private static final System.Logger LOG = System.getLogger(RegionClient.class.getName());
 
@@ -94,7 +96,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         if (core.regions().find(name) == null || !context.permissions().seesRegion(name)) {
             rights.administer("");
         }
-        if (core.regions().create(name, spec, context.permissions())) {
+        if (core.regions().create(name, Optional.of(spec), context.permissions())) {
             return true;
         }
         Map<String, Difference> differs = differences(spec);
@@ -228,15 +230,38 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         core.ensureOpen();
         CacheNames.key(key);
         CacheNames.options(options);
-        Payload payload = context.encode(value);
+        return store(key, context.encode(value), options);
+    }
+
+    private PutReceipt store(String key, Payload payload, PutOptions options) {
+        if (options.ifAbsent() && atomicsBlock()) {
+            updates.awaitJoin(known());
+            return updates.putIfAbsent(obtain(), key, payload, options);
+        }
         Region region = obtain();
         Region.Written written =
                 region.put(key, payload, region.attributes(options), options.ifAbsent());
         if (written.stored()) {
             core.events().written(written.entry(), cause.orCurrent());
+            core.events().changes().wrote(written.entry(), cause);
         }
         core.cascade().processEvictions();
         return new PutReceipt(written.stored(), written.entry().version());
+    }
+
+    @Override
+    public int putAll(Map<String, ?> values, PutOptions options) {
+        rights.write();
+        core.ensureOpen();
+        CacheNames.options(options);
+        // Validated first, so that one bad entry stores none.
+        Map<String, Payload> encoded = new LinkedHashMap<>();
+        values.forEach((key, value) -> encoded.put(CacheNames.key(key), context.encode(value)));
+        int stored = 0;
+        for (Map.Entry<String, Payload> entry : encoded.entrySet()) {
+            stored += store(entry.getKey(), entry.getValue(), options).stored() ? 1 : 0;
+        }
+        return stored;
     }
 
     @Override
@@ -283,6 +308,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         rights.read();
         core.ensureOpen();
         CacheNames.key(key);
+        updates.awaitJoin(known());
         return updates.atomic(obtain(), key, operation, expected, value);
     }
 
@@ -292,6 +318,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         core.ensureOpen();
         CacheNames.key(key);
         rights.structure(operation);
+        updates.awaitJoin(known());
         return updates.structure(this::obtain, find(key), key, type, operation, arguments);
     }
 
@@ -373,6 +400,24 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         return region.stats();
     }
 
+    @Override
+    public boolean atomicsBlock() {
+        return updates.blocks(known());
+    }
+
+    @Override
+    public boolean isShared() {
+        Region region = known();
+        return core.keys().isClustered()
+                && (region == null || region.spec().mode() != RegionSpec.Mode.LOCAL);
+    }
+
+    @Override
+    public CompletableFuture<Void> delivered() {
+        return core.keys().delivered();
+    }
+
+    /** Carries out an invalidation and returns the number of entries dropped. */
     private int invalidate(Invalidation invalidation) {
         rights.invalidate();
         core.ensureOpen();
@@ -447,7 +492,7 @@ public final class RegionClient implements CacheClient, RegionDifferences {
         Region region = known;
         if (region == null || region.isRemoved()) {
             if (core.regions().find(name) == null) {
-                core.regions().create(name, RegionSpec.defaults(), context.permissions());
+                core.regions().create(name, Optional.empty(), context.permissions());
             }
             region = core.regions().obtain(name);
             known = region;

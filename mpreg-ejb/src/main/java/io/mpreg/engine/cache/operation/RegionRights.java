@@ -73,8 +73,12 @@ final class RegionRights {
         }
     }
 
+    static boolean onlyReads(String operation) {
+        return READING.contains(operation.toLowerCase(Locale.ROOT));
+    }
+
     void structure(String operation) {
-        if (!writes && !READING.contains(operation.toLowerCase(Locale.ROOT))) {
+        if (!writes && !onlyReads(operation)) {
             write();
         }
     }

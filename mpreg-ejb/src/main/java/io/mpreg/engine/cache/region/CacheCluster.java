@@ -36,10 +36,21 @@ public interface CacheCluster {
         default void detached() {}
     }
 
+    /**
+     * Announces a new region, and returns the definition that counts. Called under the lock of the
+     * regions.
+     */
+    default RegionDefinition define(RegionDefinition wanted) {
+        return wanted;
+    }
+
     /** Returns the listener for a new region. Called from the region's constructor. */
     RegionListener attach(Region region);
 
-    /** Passes on an invalidation that a caller on this node requested. */
+    /**
+     * Passes on an invalidation that a caller on this node requested. Called under the cascade
+     * lock.
+     */
     void invalidated(String region, Invalidation invalidation);
 
     /** Passes on the removal of a region that a caller on this node requested. */

@@ -39,6 +39,7 @@ public final class InFlightLoad {
     private final Set<KeyRef> inputs;
     private final @Nullable Thread owner;
     private final CompletableFuture<Payload> result = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private String generation = "";
     private boolean stale;
     private long startedMillis;
@@ -61,7 +62,7 @@ public final class InFlightLoad {
         return id;
     }
 
-    Set<String> tags() {
+    public Set<String> tags() {
         return tags;
     }
 
@@ -88,12 +89,18 @@ public final class InFlightLoad {
         generation = id;
     }
 
+    /** Completes when the load is stale or unregistered, possibly under the key lock. */
+    public CompletableFuture<Void> ended() {
+        return ended;
+    }
+
     boolean stale() {
         return stale;
     }
 
     void markStale() {
         stale = true;
+        ended.complete(null);
     }
 
     /** Notes the start and the calling thread's correlation, before the load is registered. */

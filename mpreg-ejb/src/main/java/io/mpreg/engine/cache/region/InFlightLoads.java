@@ -60,6 +60,7 @@ public final class InFlightLoads {
     }
 
     public void unregister(InFlightLoad load) {
+        load.ended().complete(null);
         if (!loads.remove(load.id(), load) && !detached.isEmpty()) {
             detached.computeIfPresent(
                     load.id(),

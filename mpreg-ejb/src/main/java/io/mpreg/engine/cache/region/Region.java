@@ -286,6 +286,9 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
         void write(Payload value);
 
+        /** Writes a value with other attributes. */
+        RegionEntry write(Payload value, EntryAttributes attributes);
+
         /** Writes a data structure, which must fit the region. */
         void write(MutableStructure value);
     }
@@ -310,7 +313,13 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
                             new Writer() {
                                 @Override
                                 public void write(Payload value) {
-                                    written[0] = Region.this.write(key, value, attributes);
+                                    write(value, attributes);
+                                }
+
+                                @Override
+                                public RegionEntry write(Payload value, EntryAttributes given) {
+                                    written[0] = Region.this.write(key, value, given);
+                                    return written[0];
                                 }
 
                                 @Override

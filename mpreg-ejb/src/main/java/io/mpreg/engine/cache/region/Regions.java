@@ -7,16 +7,16 @@ import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Regions {
 
-    private static final long REMOVAL_GRACE_NANOS = Duration.ofSeconds(5).toNanos();
-
     private final CacheSettings settings;
     private final SharedRegionState shared;
-    private final Function<Region, CacheCluster.RegionListener> coordination;
+    private final Supplier<CacheCluster> cluster;
     private final ConcurrentHashMap<String, Region> regions = new ConcurrentHashMap<>();
-    private final Map<String, Long> removed = new HashMap<>();
 
     private final Map<String, String> owners = new ConcurrentHashMap<>();
     private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
@@ -40,12 +37,10 @@ public final class Regions {
     private boolean closed;
 
     public Regions(
-            CacheSettings settings,
-            SharedRegionState shared,
-            Function<Region, CacheCluster.RegionListener> coordination) {
+            CacheSettings settings, SharedRegionState shared, Supplier<CacheCluster> cluster) {
         this.settings = settings;
         this.shared = shared;
-        this.coordination = coordination;
+        this.cluster = cluster;
     }
 
     public CacheSettings settings() {
@@ -59,20 +54,20 @@ public final class Regions {
     /** Returns a region, creating it with default settings if necessary. */
     public Region obtain(String name) {
         Region present = regions.get(name);
-        return present != null ? present : obtain(name, RegionSpec.defaults());
+        return present != null ? present : obtain(name, RegionSpec.defaults(), "", false);
     }
 
-    /** Creates a region; returns false if it already exists. */
-    public synchronized boolean create(String name, RegionSpec spec) {
-        if (regions.containsKey(name)) {
-            return false;
+    /** Creates a peer's region if there is room, or gives an existing one its owner. */
+    public synchronized void adopt(RegionDefinition definition) {
+        if (regions.containsKey(definition.name())) {
+            assignOwner(definition);
+        } else if (!closed && regions.size() < settings.maxRegions()) {
+            open(definition);
         }
-        obtain(name, spec);
-        return true;
     }
 
     /** Creates a region that belongs to a caller; returns false if it exists. */
-    public synchronized boolean create(String name, RegionSpec spec, Permissions by) {
+    public synchronized boolean create(String name, Optional<RegionSpec> spec, Permissions by) {
         if (regions.containsKey(name)) {
             return false;
         }
@@ -83,8 +78,7 @@ public final class Regions {
                         settings.maxRegions(),
                         owners.values(),
                         Function.identity());
-        obtain(name, spec);
-        owners.put(name, by.caller().owner());
+        obtain(name, spec.orElseGet(RegionSpec::defaults), by.caller().owner(), spec.isPresent());
         return true;
     }
 
@@ -93,7 +87,8 @@ public final class Regions {
         return owners.getOrDefault(name, "");
     }
 
-    private synchronized Region obtain(String name, RegionSpec spec) {
+    private synchronized Region obtain(
+            String name, RegionSpec spec, String owner, boolean configured) {
         Region present = regions.get(name);
         if (present != null) {
             return present;
@@ -109,7 +104,26 @@ public final class Regions {
                             + " that are not needed",
                     settings.maxRegions());
         }
-        Region region = new Region(name, spec, settings, shared, coordination);
+        return open(
+                cluster.get()
+                        .define(
+                                new RegionDefinition(
+                                        name, settings.complete(spec), owner, configured)));
+    }
+
+    private void assignOwner(RegionDefinition definition) {
+        if (definition.owner().isEmpty()) {
+            owners.remove(definition.name());
+        } else {
+            owners.put(definition.name(), definition.owner());
+        }
+    }
+
+    private Region open(RegionDefinition definition) {
+        String name = definition.name();
+        assignOwner(definition);
+        Region region =
+                new Region(name, definition.spec(), settings, shared, cluster.get()::attach);
         regions.put(name, region);
         nameWatcher.accept(name, true);
         if (closed) {
@@ -120,9 +134,6 @@ public final class Regions {
 
     /** Removes a region and returns it, or null if it does not exist. */
     public synchronized @Nullable Region remove(String name) {
-        long now = shared.clock().nanos();
-        removed.values().removeIf(since -> now - since > REMOVAL_GRACE_NANOS);
-        removed.put(name, now);
         owners.remove(name);
         Region region = regions.remove(name);
         if (region != null) {
@@ -131,15 +142,6 @@ public final class Regions {
             formerUses += uses(region);
         }
         return region;
-    }
-
-    /**
-     * Returns whether a region was removed so recently that peers may not know yet. Their messages
-     * must not recreate it.
-     */
-    public synchronized boolean wasRemoved(String name) {
-        Long since = removed.get(name);
-        return since != null && shared.clock().nanos() - since <= REMOVAL_GRACE_NANOS;
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,16 @@ public final class SharedRegionState {
         return loads.anyWithInputs() || !dependents.isEmpty()
                 ? cascadeLock.writeLock()
                 : cascadeLock.readLock();
+    }
+
+    /** Reads a value while no invalidation is under way. */
+    public <T> T betweenInvalidations(Supplier<T> read) {
+        cascadeLock.writeLock().lock();
+        try {
+            return read.get();
+        } finally {
+            cascadeLock.writeLock().unlock();
+        }
     }
 
     KeyLocks keyLocks() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Validation of region names, keys, tags and put options. */
 public final class CacheNames {
@@ -101,5 +102,13 @@ public final class CacheNames {
         Set<KeyRef> refs = new HashSet<>();
         texts.forEach(text -> refs.addAll(inputs(region, text)));
         return Set.copyOf(refs);
+    }
+
+    /** Returns the texts from which {@link #inputs(String, Set)} made these inputs. */
+    public static Set<String> dependsOn(String region, Set<KeyRef> inputs) {
+        Set<String> texts = new TreeSet<>();
+        inputs.forEach(
+                input -> texts.add(input.region().equals(region) ? input.key() : input.toString()));
+        return texts;
     }
 }

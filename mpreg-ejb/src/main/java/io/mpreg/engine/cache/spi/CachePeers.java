@@ -1,39 +1,49 @@
 package io.mpreg.engine.cache.spi;
 
-import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.api.Payload;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
- * The transport between the caches of a cluster.
+ * The transport between the caches of a cluster. Messages may be lost, duplicated or delayed; the
+ * cache detects and repairs that.
  *
- * <p>Messages may be lost, duplicated or delayed; the cache detects and repairs that. The transport
- * sends messages of higher {@link UnifiedMessage#priority() priority} first, but keeps the order
- * within a topic.
- *
- * <p><b>Threads.</b> Thread-safe.
+ * <p><b>Threads.</b> Thread-safe. Senders hold locks, so no method may block or deliver on the
+ * calling thread.
  */
 public interface CachePeers {
-
-    /** Returns this node's id, which changes with every start. */
+    /** Returns this node's id, which changes with every start: its name, a slash and a suffix. */
     String self();
+
+    /** Returns the name of the node with an id. */
+    static String node(String id) {
+        int slash = id.lastIndexOf('/');
+        return slash < 0 ? id : id.substring(0, slash);
+    }
 
     /** Returns the ids of the reachable peers. */
     Set<String> others();
 
-    /**
-     * Sends a message to a peer. The message is lost if the peer has left.
-     *
-     * <p>The caller holds locks, so this method must not block or deliver on the calling thread.
-     */
-    void send(String peer, UnifiedMessage message);
+    /** Returns the next stamp of the node's hybrid clock. */
+    long time();
 
-    /** Sends a message to all peers, under the rules of {@link #send}. */
-    void broadcast(UnifiedMessage message);
+    /** Sends a message to a peer. The message is lost if the peer has left. */
+    void send(String peer, Payload message);
+
+    /** Sends a message to all peers. */
+    void broadcast(Payload message);
 
     /**
-     * Sets the receiver, which gets the sender's id and the message. The messages of one sender
-     * arrive one at a time.
+     * Sends the parts of a region, each encoded when the link has room. Other messages may overtake
+     * them.
      */
-    void deliverTo(BiConsumer<String, UnifiedMessage> receiver);
+    void transfer(String peer, String region, List<Supplier<Payload>> parts);
+
+    /**
+     * Sets the receiver, which gets the sender's id and the message under the sender's correlation
+     * id. The messages of one sender arrive one at a time.
+     */
+    void deliverTo(BiConsumer<String, Payload> receiver);
 }

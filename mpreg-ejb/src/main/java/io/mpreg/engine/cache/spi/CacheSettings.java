@@ -23,6 +23,9 @@ import java.util.Set;
  * @param rules event filters for particular regions; the first match applies
  * @param triggers the invalidations that messages trigger
  * @param coordination the settings for peers and periodic work
+ * @param mode the default mode of a region
+ * @param policy the default eviction policy
+ * @param conflict the default rule for concurrent writes
  */
 public record CacheSettings(
         int maxRegions,
@@ -33,7 +36,10 @@ public record CacheSettings(
         Set<CacheEvent> events,
         List<EventRule> rules,
         List<InvalidationTrigger> triggers,
-        CoordinationSettings coordination) {
+        CoordinationSettings coordination,
+        RegionSpec.Mode mode,
+        RegionSpec.Policy policy,
+        RegionSpec.Conflict conflict) {
 
     /** Creates settings without event rules or triggers, and with default coordination. */
     public CacheSettings(
@@ -53,6 +59,32 @@ public record CacheSettings(
                 List.of(),
                 List.of(),
                 CoordinationSettings.defaults());
+    }
+
+    /** Creates settings with the built-in mode, policy and conflict rule. */
+    public CacheSettings(
+            int maxRegions,
+            long maxEntries,
+            long maxBytes,
+            Optional<Duration> timeToLive,
+            Duration loadTimeout,
+            Set<CacheEvent> events,
+            List<EventRule> rules,
+            List<InvalidationTrigger> triggers,
+            CoordinationSettings coordination) {
+        this(
+                maxRegions,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                loadTimeout,
+                events,
+                rules,
+                triggers,
+                coordination,
+                RegionSpec.defaults().mode(),
+                RegionSpec.defaults().policy(),
+                RegionSpec.defaults().conflict());
     }
 
     public CacheSettings {
@@ -76,6 +108,14 @@ public record CacheSettings(
                 Optional.empty(),
                 Duration.ofSeconds(30),
                 EnumSet.complementOf(EnumSet.of(CacheEvent.HIT, CacheEvent.MISS)));
+    }
+
+    /** Fills in the mode, policy and conflict rule that a caller has not chosen. */
+    public RegionSpec complete(RegionSpec spec) {
+        Set<RegionSpec.Choice> chosen = spec.chosen();
+        return spec.mode(chosen.contains(RegionSpec.Choice.MODE) ? spec.mode() : mode)
+                .policy(chosen.contains(RegionSpec.Choice.POLICY) ? spec.policy() : policy)
+                .conflict(chosen.contains(RegionSpec.Choice.CONFLICT) ? spec.conflict() : conflict);
     }
 
     public long entriesOf(RegionSpec spec) {

@@ -12,6 +12,7 @@ import java.util.Objects;
  * @param gossipInterval the interval between digests, and between maintenance ticks
  * @param analyticsInterval the interval between metric publications
  * @param checkTimeout the longest wait for a peer's reply
+ * @param quorumTime how long a lost node counts for the majority of atomic operations
  */
 public record CoordinationSettings(
         ConflictResolver resolver,
@@ -19,7 +20,8 @@ public record CoordinationSettings(
         Duration tombstoneTime,
         Duration gossipInterval,
         Duration analyticsInterval,
-        Duration checkTimeout) {
+        Duration checkTimeout,
+        Duration quorumTime) {
 
     public CoordinationSettings {
         Objects.requireNonNull(resolver, "resolver");
@@ -40,7 +42,8 @@ public record CoordinationSettings(
                 Duration.ofMinutes(10),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(5),
-                Duration.ofSeconds(5));
+                Duration.ofSeconds(5),
+                Duration.ofMinutes(5));
     }
 
     private static void positive(String name, Duration value) {

@@ -3,8 +3,6 @@ package io.mpreg.engine.session.cache;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
-import io.mpreg.api.cache.AtomicOperation;
-import io.mpreg.api.cache.AtomicResult;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.CacheDifference;
 import io.mpreg.api.cache.CacheEntry;
@@ -16,8 +14,8 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
-import io.mpreg.api.cache.StructureResult;
-import io.mpreg.api.cache.StructureType;
+import io.mpreg.engine.cache.spi.ClusteredRegion;
+import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
@@ -25,11 +23,13 @@ import io.mpreg.engine.session.core.ProtocolOperation;
 import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,6 +37,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cache operations of one session. Each runs under the correlation id of its request. */
@@ -44,17 +47,9 @@ public final class CacheOperations {
 
     private static final int SCAN = 1000;
 
-    /**
-     * Maximum bytes of values in the reply to an append or prepend, unless the request asks for
-     * them.
-     */
-    private static final int MAX_UNREQUESTED_BYTES = 16 << 10;
-
-    private static final Set<String> ENVELOPE =
-            Set.of("op", "id", "region", "key", "type", "operation", "correlationId");
-
     private final SessionCore session;
     private final SessionReservations reservations;
+    private final ChangeReplies replies = new ChangeReplies();
 
     public CacheOperations(SessionCore session) {
         this.session = session;
@@ -68,12 +63,18 @@ public final class CacheOperations {
 
     public static void operations(OperationRegistry<CacheOperations> registry) {
         registry.nonBlocking("cache.region", in(CacheOperations::region))
-                .nonBlocking("cache.put", in(CacheOperations::put))
+                .blockingIf("cache.put", CacheOperations::putBlocks, in(CacheOperations::put))
+                .blocking("cache.putAll", in(BulkOperations::putAll))
+                .blocking("cache.getAll", in(BulkOperations::getAll))
                 .nonBlocking("cache.get", in(CacheOperations::get))
                 .nonBlocking("cache.remove", in(CacheOperations::remove))
                 .nonBlocking("cache.invalidate", in(CacheOperations::invalidate))
-                .nonBlocking("cache.atomic", in(CacheOperations::atomic))
-                .nonBlocking("cache.structure", in(CacheOperations::structure))
+                .blockingIf(
+                        "cache.atomic", CacheOperations::atomicsBlock, in(AtomicOperations::atomic))
+                .blockingIf(
+                        "cache.structure",
+                        CacheOperations::atomicsBlock,
+                        in(AtomicOperations::structure))
                 .nonBlocking("cache.release", CacheOperations::release)
                 .blocking("cache.scan", in(CacheOperations::scan))
                 .blocking("cache.region.remove", in(CacheOperations::removeRegion))
@@ -83,15 +84,29 @@ public final class CacheOperations {
                 .blocking("cache.stats", in(CacheOperations::stats));
     }
 
+    private boolean putBlocks(RequestFields fields) {
+        return Boolean.TRUE.equals(fields.values().get("ifAbsent")) && atomicsBlock(fields);
+    }
+
+    private boolean atomicsBlock(RequestFields fields) {
+        return session.client().cluster().isPresent()
+                && fields.values().get("region") instanceof String name
+                && NameGrammar.isRegion(name)
+                && session.client().cache(name, Optional.empty()) instanceof ClusteredRegion region
+                && region.atomicsBlock();
+    }
+
     /** An operation on a region. */
     @FunctionalInterface
     private interface RegionOperation {
-        void run(Target target, RequestFields fields, PendingReply answer);
+        void run(RegionRequest target, RequestFields fields, PendingReply answer);
     }
 
     private static ProtocolOperation<CacheOperations> in(RegionOperation operation) {
         return (handler, fields, answer) -> {
-            Target target = Target.of(handler.session, handler.reservations, fields);
+            RegionRequest target =
+                    RegionRequest.of(
+                            handler.session, handler.reservations, handler.replies, fields);
             Object before = Correlation.enter(target.correlation());
             try {
                 operation.run(target, fields, answer);
@@ -101,27 +116,7 @@ public final class CacheOperations {
         };
     }
 
-    /** The region and the correlation id of a request. */
-    private record Target(
-            SessionCore session,
-            SessionReservations reservations,
-            CacheClient cache,
-            String correlation) {
-
-        static Target of(
-                SessionCore session, SessionReservations reservations, RequestFields fields) {
-            String correlation =
-                    fields.correlationId()
-                            .orElseGet(() -> session.host().ulids().next().toString());
-            return new Target(
-                    session,
-                    reservations,
-                    session.client().cache(fields.text("region"), Optional.of(correlation)),
-                    correlation);
-        }
-    }
-
-    private static void region(Target target, RequestFields fields, PendingReply answer) {
+    private static void region(RegionRequest target, RequestFields fields, PendingReply answer) {
         RegionSpec spec =
                 new RegionSpec(
                         fields.choice("mode", RegionSpec.Mode.class, RegionSpec.Mode.INVALIDATION),
@@ -135,14 +130,26 @@ public final class CacheOperations {
                                 "conflict",
                                 RegionSpec.Conflict.class,
                                 RegionSpec.Conflict.VECTOR_CLOCK),
-                        fields.millis("refreshAfterMs"));
+                        fields.millis("refreshAfterMs"),
+                        Stream.of(RegionSpec.Choice.values())
+                                .filter(
+                                        choice ->
+                                                fields.has(choice.name().toLowerCase(Locale.ROOT)))
+                                .collect(Collectors.toSet()));
         boolean created = target.cache().configure(spec);
         Map<String, Object> differs = new LinkedHashMap<>();
         if (!created && target.cache() instanceof RegionDifferences region) {
             region.differences(spec).forEach((name, one) -> differ(differs, name, one));
         }
         if (differs.isEmpty()) {
-            answer.ok("created", created, "correlationId", target.correlation());
+            target.replies()
+                    .send(
+                            target.cache(),
+                            answer,
+                            "created",
+                            created,
+                            "correlationId",
+                            target.correlation());
         } else {
             answer.ok("created", false, "differs", differs, "correlationId", target.correlation());
         }
@@ -172,7 +179,7 @@ public final class CacheOperations {
         return OptionalLong.of(value);
     }
 
-    private static PutOptions options(RequestFields fields) {
+    static PutOptions options(RequestFields fields) {
         return new PutOptions(
                 fields.millis("ttlMs"),
                 Set.copyOf(fields.texts("tags")),
@@ -185,7 +192,7 @@ public final class CacheOperations {
                 fields.has("quality") ? fields.decimal("quality") : 0);
     }
 
-    private static void put(Target target, RequestFields fields, PendingReply answer) {
+    private static void put(RegionRequest target, RequestFields fields, PendingReply answer) {
         PutOptions options = options(fields);
         String key = fields.text("key");
         Payload value = fields.payload("value");
@@ -194,16 +201,24 @@ public final class CacheOperations {
                 reservation.isPresent()
                         ? keep(target, reservation.get(), key, value, options)
                         : target.cache().put(key, value, options);
-        answer.ok(
-                "stored", receipt.stored(),
-                "version", receipt.version(),
-                "correlationId", target.correlation());
+        target.changed(
+                answer,
+                "stored",
+                receipt.stored(),
+                "version",
+                receipt.version(),
+                "correlationId",
+                target.correlation());
     }
 
     private static PutReceipt keep(
-            Target target, String id, String key, Payload value, PutOptions options) {
+            RegionRequest target, String id, String key, Payload value, PutOptions options) {
         CacheReservation reserved = target.reservations().take(id, target.cache().region(), key);
-        boolean kept = reserved != null && reserved.keep(value, options);
+        boolean kept;
+        // Closed after a refusal too, because other loads may wait for it.
+        try (reserved) {
+            kept = reserved != null && reserved.keep(value, options);
+        }
         return new PutReceipt(
                 kept,
                 target.cache().entry(key).map(entry -> entry.metadata().version()).orElse(0L));
@@ -219,8 +234,12 @@ public final class CacheOperations {
         answer.ok("released", reserved != null);
     }
 
-    private static void get(Target target, RequestFields fields, PendingReply answer) {
+    private static void get(RegionRequest target, RequestFields fields, PendingReply answer) {
         String key = fields.text("key");
+        if (fields.has("reservation")) {
+            awaitTurn(target, key, fields, answer);
+            return;
+        }
         boolean metadata = fields.flag("metadata", false);
         List<@Nullable Object> reservation = List.of();
         Optional<Value> value;
@@ -236,7 +255,9 @@ public final class CacheOperations {
                                 target.reservations()
                                         .add(target.cache().region(), key, options, reserved),
                                 "generation",
-                                reserved.generation());
+                                reserved.generation(),
+                                "queues",
+                                true);
             }
         } else {
             for (String name : List.of("tags", "dependsOn")) {
@@ -262,6 +283,34 @@ public final class CacheOperations {
         answer.ok(reply.toArray());
     }
 
+    private static void awaitTurn(
+            RegionRequest target, String key, RequestFields fields, PendingReply answer) {
+        for (String name : List.of("metadata", "reserve", "tags", "dependsOn")) {
+            if (fields.has(name)) {
+                throw fields.invalid(name, "it cannot be combined with reservation");
+            }
+        }
+        CacheReservation reserved =
+                target.reservations()
+                        .find(fields.text("reservation"), target.cache().region(), key);
+        CompletableFuture<Optional<Payload>> turn =
+                reserved instanceof QueuedReservation queued
+                        ? queued.turn()
+                        : CompletableFuture.completedFuture(Optional.empty());
+        answer.okWhenDone(
+                turn,
+                value ->
+                        WireValues.fields(
+                                new LinkedHashMap<>(
+                                        WireValues.object(
+                                                "found",
+                                                value.isPresent(),
+                                                "value",
+                                                value.orElse(null),
+                                                "correlationId",
+                                                target.correlation()))));
+    }
+
     private static Map<String, Object> metadata(SessionCore session, EntryMetadata metadata) {
         return WireValues.object(
                 "version", metadata.version(),
@@ -272,15 +321,17 @@ public final class CacheOperations {
                 "costMs", WireValues.millis(metadata.cost()));
     }
 
-    private static void remove(Target target, RequestFields fields, PendingReply answer) {
-        answer.ok(
+    private static void remove(RegionRequest target, RequestFields fields, PendingReply answer) {
+        target.changed(
+                answer,
                 "removed",
                 target.cache().remove(fields.text("key")),
                 "correlationId",
                 target.correlation());
     }
 
-    private static void invalidate(Target target, RequestFields fields, PendingReply answer) {
+    private static void invalidate(
+            RegionRequest target, RequestFields fields, PendingReply answer) {
         List<String> given =
                 List.of("key", "pattern", "tag", "dependency").stream()
                         .filter(fields::has)
@@ -298,86 +349,10 @@ public final class CacheOperations {
                     case "tag" -> cache.invalidateTag(what);
                     default -> cache.invalidateDependency(what);
                 };
-        answer.ok("invalidated", count, "correlationId", target.correlation());
+        target.changed(answer, "invalidated", count, "correlationId", target.correlation());
     }
 
-    private static void atomic(Target target, RequestFields fields, PendingReply answer) {
-        AtomicOperation operation =
-                fields.choice("operation", AtomicOperation.class)
-                        .orElseThrow(() -> fields.invalid("operation", "it is missing"));
-        AtomicResult result =
-                target.cache()
-                        .atomic(
-                                fields.text("key"),
-                                operation,
-                                fields.has("expected") ? fields.payload("expected") : null,
-                                fields.has("value") ? fields.payload("value") : null);
-        List<@Nullable Object> reply = new ArrayList<>(12);
-        Collections.addAll(reply, "success", result.success());
-        Optional<Returned> asked = fields.choice("return", Returned.class);
-        Returned wanted = asked.orElse(Returned.BOTH);
-        boolean grows = operation == AtomicOperation.APPEND || operation == AtomicOperation.PREPEND;
-        if (grows
-                && asked.isEmpty()
-                && sizeOf(result.oldValue()) + sizeOf(result.newValue()) > MAX_UNREQUESTED_BYTES) {
-            Collections.addAll(reply, "truncated", true);
-        } else {
-            if (wanted == Returned.OLD || wanted == Returned.BOTH) {
-                Collections.addAll(reply, "oldValue", result.oldValue());
-            }
-            if (wanted == Returned.NEW || wanted == Returned.BOTH) {
-                Collections.addAll(reply, "newValue", result.newValue());
-            }
-        }
-        Collections.addAll(reply, "correlationId", target.correlation());
-        if (!result.reason().isEmpty()) {
-            Collections.addAll(reply, "reason", result.reason());
-        }
-        answer.ok(reply.toArray());
-    }
-
-    private static long sizeOf(Value value) {
-        return value.payload().size();
-    }
-
-    /** The values to include in the reply to an atomic operation. */
-    private enum Returned {
-        NONE,
-        OLD,
-        NEW,
-        BOTH
-    }
-
-    private static void structure(Target target, RequestFields fields, PendingReply answer) {
-        StructureType type =
-                fields.choice("type", StructureType.class)
-                        .orElseThrow(() -> fields.invalid("type", "it is missing"));
-        Map<String, Object> arguments = new LinkedHashMap<>();
-        for (Object name : fields.values().keySet()) {
-            if (name instanceof String text && !ENVELOPE.contains(text)) {
-                arguments.put(text, argument(fields, text));
-            }
-        }
-        StructureResult result =
-                target.cache()
-                        .structure(fields.text("key"), type, fields.text("operation"), arguments);
-        answer.ok(
-                "result", result.result(),
-                "size", result.size(),
-                "correlationId", target.correlation());
-    }
-
-    /*
-     * Value fields arrive as raw JSON and the others as trees; both become payloads.
-     */
-    private static Object argument(RequestFields fields, String name) {
-        return switch (name) {
-            case "value", "member", "expected", "payload", "commands" -> fields.payload(name);
-            default -> WireValues.payload(fields.values().get(name));
-        };
-    }
-
-    private static void scan(Target target, RequestFields fields, PendingReply answer) {
+    private static void scan(RegionRequest target, RequestFields fields, PendingReply answer) {
         ScanPage page =
                 target.cache()
                         .scan(
@@ -394,7 +369,7 @@ public final class CacheOperations {
         }
     }
 
-    private static void warm(Target target, RequestFields fields, PendingReply answer) {
+    private static void warm(RegionRequest target, RequestFields fields, PendingReply answer) {
         answer.okWhenDone(
                 target.cache().warmFromPeers(),
                 end ->
@@ -406,7 +381,7 @@ public final class CacheOperations {
                         });
     }
 
-    private static void check(Target target, RequestFields fields, PendingReply answer) {
+    private static void check(RegionRequest target, RequestFields fields, PendingReply answer) {
         answer.okWhenDone(
                 target.cache().check(fields.flag("repair", false)),
                 check ->
@@ -432,15 +407,22 @@ public final class CacheOperations {
                 "node", difference.node());
     }
 
-    private static void clear(Target target, RequestFields fields, PendingReply answer) {
-        answer.ok("cleared", target.cache().clear(), "correlationId", target.correlation());
+    private static void clear(RegionRequest target, RequestFields fields, PendingReply answer) {
+        target.changed(
+                answer, "cleared", target.cache().clear(), "correlationId", target.correlation());
     }
 
-    private static void removeRegion(Target target, RequestFields fields, PendingReply answer) {
-        answer.ok("removed", target.cache().removeRegion(), "correlationId", target.correlation());
+    private static void removeRegion(
+            RegionRequest target, RequestFields fields, PendingReply answer) {
+        target.changed(
+                answer,
+                "removed",
+                target.cache().removeRegion(),
+                "correlationId",
+                target.correlation());
     }
 
-    private static void stats(Target target, RequestFields fields, PendingReply answer) {
+    private static void stats(RegionRequest target, RequestFields fields, PendingReply answer) {
         CacheStats stats = target.cache().stats();
         answer.ok(
                 "hits", stats.hits(),

@@ -87,6 +87,14 @@ final class SessionReservations implements AutoCloseable {
         return held.reservation();
     }
 
+    /** Like {@link #take}, but the reservation stays. */
+    synchronized @Nullable CacheReservation find(String id, String region, String key) {
+        Held held = open.get(id);
+        return held != null && held.key().equals(key) && held.region().equals(region)
+                ? held.reservation()
+                : null;
+    }
+
     private void expire() {
         List<Held> ended = new ArrayList<>();
         synchronized (this) {

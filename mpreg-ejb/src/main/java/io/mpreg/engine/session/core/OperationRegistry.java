@@ -1,5 +1,7 @@
 package io.mpreg.engine.session.core;
 
+import java.util.function.BiPredicate;
+
 /**
  * Registers protocol operations by name.
  *
@@ -12,4 +14,11 @@ public interface OperationRegistry<H> {
 
     /** Registers an operation that may block or take long, and therefore runs on a worker. */
     OperationRegistry<H> blocking(String op, ProtocolOperation<H> operation);
+
+    /**
+     * Registers an operation that runs on a worker if a test, which must not throw, says that the
+     * request may block.
+     */
+    OperationRegistry<H> blockingIf(
+            String op, BiPredicate<H, RequestFields> mayBlock, ProtocolOperation<H> operation);
 }

@@ -36,8 +36,11 @@ public final class OperationActions {
         put(table, Action.MONITOR, "cluster.replicas");
         put(table, Action.TRANSPORT, "cluster.replicas.place cluster.replicas.replace");
         put(table, Action.TRANSPORT, "cluster.replicas.rebalance");
-        put(table, Action.CACHE_READ, "cache.get cache.scan cache.stats cache.check");
-        put(table, Action.CACHE_WRITE, "cache.put cache.remove cache.invalidate cache.atomic");
+        put(table, Action.CACHE_READ, "cache.get cache.getAll cache.scan cache.stats cache.check");
+        put(
+                table,
+                Action.CACHE_WRITE,
+                "cache.put cache.putAll cache.remove cache.invalidate cache.atomic");
         put(table, Action.CACHE_WRITE, "cache.structure cache.release cache.clear cache.warm");
         put(table, Action.MONITOR, "monitor.health monitor.metrics monitor.timeline");
         put(table, Action.MONITOR, "monitor.search monitor.pairs monitor.active");

@@ -177,7 +177,8 @@ public final class Agreement {
                         : usual.tombstoneTime(),
                 usual.gossipInterval(),
                 usual.analyticsInterval(),
-                usual.checkTimeout());
+                usual.checkTimeout(),
+                usual.quorumTime());
     }
 
     /** Replicated regions: all nodes have the same values. */

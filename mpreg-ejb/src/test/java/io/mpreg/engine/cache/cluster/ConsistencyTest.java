@@ -90,7 +90,7 @@ class ConsistencyTest {
             world.time.advance(Duration.ofSeconds(20));
             assertThat(checkAtOnce(false).agrees()).isTrue();
             assertThat(on(0).contains("k.1")).isFalse();
-            assertThat(on(2).stats().size()).isEqualTo(spec.equals(REPLICATED) ? 3 : 0);
+            assertThat(on(2).stats().size()).isEqualTo(spec.equals(REPLICATED) ? 3 : 1);
             on(1).removeRegion();
             world.time.advance(Duration.ofSeconds(20));
         }
@@ -189,15 +189,16 @@ class ConsistencyTest {
 
     @Test
     void evictedEntriesAreFetchedAgain() {
-        world.nodes.get(0).region("r").configure(REPLICATED.maxEntries(2).policy(LRU));
-        on(1).configure(REPLICATED);
-        for (int i = 0; i < 4; i++) {
-            on(0).put("k." + i, i);
-        }
+        configure(REPLICATED.maxEntries(2).policy(LRU));
+        on(0).put("k.0", 0);
+        on(0).put("k.1", 1);
         world.time.advance(Duration.ofMillis(10));
+        // The others keep the entry that they have read, and the first node evicts it.
+        on(1).get("k.0");
+        on(2).get("k.0");
+        on(0).put("k.2", 2);
         on(0).remove("k.2");
-        on(0).remove("k.3");
-        assertThat(on(0).stats().size()).isZero();
+        assertThat(on(0).contains("k.0")).isFalse();
         PeerWarmUp end = wait(on(0).warmFromPeers());
         assertThat(end.entries()).isEqualTo(2);
         assertThat(on(0).get("k.0", Long.class)).contains(0L);

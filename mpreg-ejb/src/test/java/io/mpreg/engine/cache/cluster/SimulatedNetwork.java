@@ -1,7 +1,8 @@
 package io.mpreg.engine.cache.cluster;
 
+import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.spi.CachePeers;
-import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * A seeded network on a virtual clock that loses, duplicates, delays and reorders messages, and
@@ -23,7 +25,7 @@ final class SimulatedNetwork {
 
     private final VirtualTime time;
     private final SplittableRandom random;
-    private final Map<String, BiConsumer<String, UnifiedMessage>> nodes = new LinkedHashMap<>();
+    private final Map<String, BiConsumer<String, Payload>> nodes = new LinkedHashMap<>();
     private final Map<String, Long> busyUntil = new HashMap<>();
     private final Map<String, Long> cut = new HashMap<>();
     private double loss;
@@ -65,7 +67,18 @@ final class SimulatedNetwork {
     }
 
     CachePeers peers(String self) {
+        HybridClock clock = new HybridClock(time);
         return new CachePeers() {
+            @Override
+            public long time() {
+                return clock.next();
+            }
+
+            @Override
+            public void transfer(String peer, String region, List<Supplier<Payload>> parts) {
+                parts.forEach(part -> send(peer, part.get()));
+            }
+
             @Override
             public String self() {
                 return self;
@@ -83,25 +96,25 @@ final class SimulatedNetwork {
             }
 
             @Override
-            public void send(String peer, UnifiedMessage message) {
+            public void send(String peer, Payload message) {
                 carry(self, peer, message);
             }
 
             @Override
-            public void broadcast(UnifiedMessage message) {
+            public void broadcast(Payload message) {
                 nodes.keySet().stream()
                         .filter(node -> !node.equals(self))
                         .forEach(node -> carry(self, node, message));
             }
 
             @Override
-            public void deliverTo(BiConsumer<String, UnifiedMessage> receiver) {
+            public void deliverTo(BiConsumer<String, Payload> receiver) {
                 nodes.put(self, receiver);
             }
         };
     }
 
-    private void carry(String from, String to, UnifiedMessage message) {
+    private void carry(String from, String to, Payload message) {
         if (random.nextDouble() < loss || cut.containsKey(from) || cut.containsKey(to)) {
             lost++;
             return;
@@ -125,7 +138,7 @@ final class SimulatedNetwork {
         }
     }
 
-    private void deliver(String from, String to, UnifiedMessage message) {
+    private void deliver(String from, String to, Payload message) {
         if (!cut.containsKey(from) && !cut.containsKey(to)) {
             delivered++;
             nodes.get(to).accept(from, message);

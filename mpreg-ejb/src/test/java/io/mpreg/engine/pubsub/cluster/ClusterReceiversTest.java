@@ -9,6 +9,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.rpc.Command;
@@ -130,6 +131,8 @@ class ClusterReceiversTest extends ThreeNodes {
                         .start("a", "b");
         List<CacheClient> regions =
                 List.of(nodes.client("a").cache("r"), nodes.client("b").cache("r"));
+        regions.forEach(
+                region -> region.configure(RegionSpec.defaults().mode(RegionSpec.Mode.LOCAL)));
         regions.forEach(region -> region.put("k", 1));
         nodes.client("a").cache("source").put("k", 1);
         settle();

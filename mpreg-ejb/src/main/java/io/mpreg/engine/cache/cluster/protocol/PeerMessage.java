@@ -1,6 +1,5 @@
 package io.mpreg.engine.cache.cluster.protocol;
 
-import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.CacheMessageClass;
 import io.mpreg.engine.time.VectorClock;
 import java.util.List;
@@ -22,10 +21,11 @@ public sealed interface PeerMessage {
     /**
      * An invalidation.
      *
+     * @param previous the number of the message before it; 0 for none
      * @param sequence the sender's message number in the region; 0 if it does not have the region
      * @param by the selector: KEY, PATTERN, TAG or DEPENDENCY
      */
-    record Invalidate(String region, long sequence, String by, String value)
+    record Invalidate(String region, long previous, long sequence, String by, String value)
             implements PeerMessage {
         @Override
         public CacheMessageClass kind() {
@@ -55,9 +55,13 @@ public sealed interface PeerMessage {
      * @param sent the number of invalidations sent, by region
      * @param held the progress of each replicated region
      * @param fingerprints the fingerprint of each replicated region
+     * @param definitions the fingerprint of all regions' definitions
      */
     record Digest(
-            Map<String, Long> sent, Map<String, VectorClock> held, Map<String, Long> fingerprints)
+            Map<String, Long> sent,
+            Map<String, VectorClock> held,
+            Map<String, Long> fingerprints,
+            long definitions)
             implements PeerMessage {
         public Digest {
             sent = Map.copyOf(sent);
@@ -94,7 +98,6 @@ public sealed interface PeerMessage {
             String region,
             long round,
             VectorClock held,
-            RegionSpec spec,
             VectorClock left,
             long complete,
             int part,
@@ -106,8 +109,13 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** A region was removed with all its entries. */
-    record Remove(String region) implements PeerMessage {}
+    /**
+     * Regions that exist, and regions that were removed.
+     *
+     * @param asks whether the receiver is to reply with all that it knows
+     */
+    record Definitions(List<DatedDefinition> present, List<DatedDefinition> removed, boolean asks)
+            implements PeerMessage {}
 
     /**
      * A consistency check.

@@ -3,8 +3,6 @@ package io.mpreg.engine.cache.cluster.protocol;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.cache.RegionSpec;
-import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.time.VectorClock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -12,11 +10,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Binary encoding of peer messages. Values are copied byte for byte. Deadlines are sent as
@@ -39,7 +34,7 @@ public final class PeerMessageCodec {
         STATE,
         CHECK,
         CHECKED,
-        REMOVE
+        DEFINITIONS
     }
 
     private PeerMessageCodec() {}
@@ -54,6 +49,7 @@ public final class PeerMessageCodec {
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             if (message instanceof PeerMessage.Invalidate invalidate) {
                 begin(out, Form.INVALIDATE, invalidate.region());
+                out.writeLong(invalidate.previous());
                 out.writeLong(invalidate.sequence());
                 out.writeUTF(invalidate.by());
                 out.writeUTF(invalidate.value());
@@ -86,6 +82,7 @@ public final class PeerMessageCodec {
                     out.writeUTF(region.getKey());
                     out.writeLong(region.getValue());
                 }
+                out.writeLong(digest.definitions());
             } else if (message instanceof PeerMessage.Ask ask) {
                 begin(out, Form.ASK, ask.region());
                 out.writeLong(ask.round());
@@ -100,8 +97,11 @@ public final class PeerMessageCodec {
             } else if (message instanceof PeerMessage.Checked checked) {
                 begin(out, Form.CHECKED, checked.region());
                 CheckCodec.write(out, checked);
-            } else if (message instanceof PeerMessage.Remove remove) {
-                begin(out, Form.REMOVE, remove.region());
+            } else if (message instanceof PeerMessage.Definitions definitions) {
+                begin(out, Form.DEFINITIONS, "");
+                DefinitionCodec.write(out, definitions.present());
+                DefinitionCodec.write(out, definitions.removed());
+                out.writeBoolean(definitions.asks());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("writing to a byte array failed", e);
@@ -124,7 +124,7 @@ public final class PeerMessageCodec {
             return switch (form) {
                 case INVALIDATE ->
                         new PeerMessage.Invalidate(
-                                region, in.readLong(), in.readUTF(), in.readUTF());
+                                region, in.readLong(), in.readLong(), in.readUTF(), in.readUTF());
                 case SWEEP ->
                         new PeerMessage.Sweep(region, in.readLong(), in.readUTF(), in.readUTF());
                 case MISSED -> new PeerMessage.Missed(region, in.readLong());
@@ -142,7 +142,11 @@ public final class PeerMessageCodec {
                 case STATE -> state(in, region, now);
                 case CHECK -> CheckCodec.check(in, region);
                 case CHECKED -> CheckCodec.checked(in, region);
-                case REMOVE -> new PeerMessage.Remove(region);
+                case DEFINITIONS ->
+                        new PeerMessage.Definitions(
+                                DefinitionCodec.read(in),
+                                DefinitionCodec.read(in),
+                                in.readBoolean());
                 case DIGEST -> throw new IOException("a digest has no region");
             };
         } catch (IOException | IllegalArgumentException e) {
@@ -166,45 +170,17 @@ public final class PeerMessageCodec {
             throws IOException {
         out.writeLong(state.round());
         WriteRecordCodec.write(out, state.held());
-        RegionSpec spec = state.spec();
-        out.writeByte(spec.mode().ordinal());
-        out.writeByte(spec.policy().ordinal());
-        out.writeByte(spec.conflict().ordinal());
-        out.writeLong(spec.maxEntries().orElse(0));
-        out.writeLong(spec.maxBytes().orElse(0));
-        out.writeLong(spec.timeToLive().map(EntryAttributes::nanos).orElse(0L));
-        out.writeLong(spec.maxIdle().map(EntryAttributes::nanos).orElse(0L));
         WriteRecordCodec.write(out, state.left());
         out.writeLong(state.complete());
         out.writeInt(state.part());
         out.writeInt(state.parts());
-        out.writeInt(state.records().size());
-        for (WriteRecord record : state.records()) {
-            WriteRecordCodec.write(out, record, now);
-        }
+        WriteRecordCodec.write(out, state.records(), now);
     }
 
     private static PeerMessage.State state(DataInputStream in, String region, long now)
             throws IOException {
         long round = in.readLong();
         VectorClock held = WriteRecordCodec.clock(in);
-        RegionSpec spec =
-                new RegionSpec(
-                                WriteRecordCodec.constant(in, RegionSpec.Mode.values()),
-                                WriteRecordCodec.constant(in, RegionSpec.Policy.values()),
-                                OptionalLong.empty(),
-                                OptionalLong.empty(),
-                                Optional.empty(),
-                                Optional.empty())
-                        .conflict(WriteRecordCodec.constant(in, RegionSpec.Conflict.values()));
-        long entries = in.readLong();
-        spec = entries > 0 ? spec.maxEntries(entries) : spec;
-        long bytes = in.readLong();
-        spec = bytes > 0 ? spec.maxBytes(bytes) : spec;
-        long life = in.readLong();
-        spec = life > 0 ? spec.timeToLive(Duration.ofNanos(life)) : spec;
-        long idle = in.readLong();
-        spec = idle > 0 ? spec.maxIdle(Duration.ofNanos(idle)) : spec;
         VectorClock left = WriteRecordCodec.clock(in);
         long complete = in.readLong();
         int part = in.readInt();
@@ -213,7 +189,6 @@ public final class PeerMessageCodec {
                 region,
                 round,
                 held,
-                spec,
                 left,
                 complete,
                 part,
@@ -234,6 +209,6 @@ public final class PeerMessageCodec {
         for (int i = in.readInt(); i > 0; i--) {
             fingerprints.put(in.readUTF(), in.readLong());
         }
-        return new PeerMessage.Digest(sent, held, fingerprints);
+        return new PeerMessage.Digest(sent, held, fingerprints, in.readLong());
     }
 }

@@ -32,7 +32,6 @@ public final class ReplicationProgress {
             while (ahead.remove(held + 1)) {
                 held++;
             }
-            ahead.removeIf(sequence -> sequence <= held);
             highest = Math.max(highest, held);
         }
     }
@@ -44,11 +43,12 @@ public final class ReplicationProgress {
      */
     public boolean detectGap(String owner, long sequence) {
         Track track = track(owner);
-        boolean gap = sequence > track.highest + 1;
+        // Writes from before the first contact are missing, but nothing here is stale for it.
+        boolean gap = track.highest > 0 && sequence > track.highest + 1;
         if (gap) {
             lose(track);
-            track.highest = sequence - 1;
         }
+        track.highest = Math.max(track.highest, sequence - 1);
         return gap;
     }
 
@@ -92,9 +92,11 @@ public final class ReplicationProgress {
         tracks.forEach(
                 (owner, track) -> {
                     if (track.held < track.expected && track.highest < track.expected) {
-                        lose(track);
+                        if (track.highest > 0) {
+                            lose(track);
+                            overdue.add(owner);
+                        }
                         track.highest = track.expected;
-                        overdue.add(owner);
                     }
                     track.expected = track.reported;
                 });
@@ -104,8 +106,17 @@ public final class ReplicationProgress {
     /** Marks a node's writes up to a sequence number as held. */
     public void holds(String owner, long sequence) {
         Track track = track(owner);
-        track.held = Math.max(track.held, sequence);
+        if (sequence > track.held) {
+            track.held = sequence;
+            track.ahead.removeIf(later -> later <= sequence);
+        }
         track.catchUp();
+    }
+
+    /** Returns whether a known write of a node is missing. */
+    public boolean lacks(String owner) {
+        Track track = track(owner);
+        return track.held < track.highest;
     }
 
     /** Returns whether any known write is missing. */
@@ -146,6 +157,11 @@ public final class ReplicationProgress {
     /** Returns whether a reply to this round is still valid. */
     public boolean awaits(long asked) {
         return asked >= firstValidRound && asked <= round;
+    }
+
+    /** Returns a view of the tracked writers; removing one forgets its progress. */
+    public Set<String> writers() {
+        return tracks.keySet();
     }
 
     private void lose(Track track) {

@@ -82,8 +82,8 @@ public record Siblings(List<WriteRecord> records) {
     }
 
     /** Returns the time of the latest write. */
-    public long millis() {
-        return records.stream().mapToLong(record -> record.stamp().millis()).max().orElse(0);
+    public long time() {
+        return records.stream().mapToLong(record -> record.stamp().time()).max().orElse(0);
     }
 
     private Siblings replace(WriteRecord known, WriteRecord record) {

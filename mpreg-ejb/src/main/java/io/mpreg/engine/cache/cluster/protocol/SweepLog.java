@@ -88,6 +88,11 @@ public final class SweepLog {
         known.highest = Math.max(known.highest, sent);
     }
 
+    /** Forgets the progress of former peers. */
+    public void forget(Set<String> peers) {
+        heard.keySet().removeAll(peers);
+    }
+
     /** Returns whether sweeps of a peer are missing. */
     public boolean misses(String from) {
         Heard known = heard.get(from);

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** Binary encoding of write records and vector clocks. */
-final class WriteRecordCodec {
+public final class WriteRecordCodec {
 
     private WriteRecordCodec() {}
 
-    static void write(DataOutputStream out, VectorClock clock) throws IOException {
+    public static void write(DataOutputStream out, VectorClock clock) throws IOException {
         out.writeInt(clock.counts().size());
         for (Map.Entry<String, Long> count : clock.counts().entrySet()) {
             out.writeUTF(count.getKey());
@@ -28,7 +28,7 @@ final class WriteRecordCodec {
         }
     }
 
-    static VectorClock clock(DataInputStream in) throws IOException {
+    public static VectorClock clock(DataInputStream in) throws IOException {
         int size = in.readInt();
         Map<String, Long> counts = new HashMap<>();
         for (int i = 0; i < size; i++) {
@@ -44,14 +44,28 @@ final class WriteRecordCodec {
         out.writeUTF(stamp.owner());
         out.writeLong(stamp.sequence());
         write(out, stamp.clock());
-        out.writeLong(stamp.millis());
+        out.writeLong(stamp.time());
         out.writeDouble(stamp.quality());
+        out.writeBoolean(stamp.agreed());
         WriteContent content = record.content();
         if (content != null) {
-            out.writeUTF(content.value().contentType());
-            out.writeInt(content.value().size());
-            out.write(content.value().bytes());
-            write(out, content.attributes(), now);
+            write(out, content, now);
+        }
+    }
+
+    public static void write(DataOutputStream out, WriteContent content, long now)
+            throws IOException {
+        out.writeUTF(content.value().contentType());
+        out.writeInt(content.value().size());
+        out.write(content.value().bytes());
+        write(out, content.attributes(), now);
+    }
+
+    public static void write(DataOutputStream out, List<WriteRecord> records, long now)
+            throws IOException {
+        out.writeInt(records.size());
+        for (WriteRecord record : records) {
+            write(out, record, now);
         }
     }
 
@@ -60,13 +74,18 @@ final class WriteRecordCodec {
         WriteRecord.State state = constant(in, WriteRecord.State.values());
         WriteStamp stamp =
                 new WriteStamp(
-                        in.readUTF(), in.readLong(), clock(in), in.readLong(), in.readDouble());
+                        in.readUTF(),
+                        in.readLong(),
+                        clock(in),
+                        in.readLong(),
+                        in.readDouble(),
+                        in.readBoolean());
         return state == WriteRecord.State.LIVE
                 ? WriteRecord.live(key, stamp, content(in, now))
                 : new WriteRecord(key, stamp, state, null);
     }
 
-    static List<WriteRecord> records(DataInputStream in, long now) throws IOException {
+    public static List<WriteRecord> records(DataInputStream in, long now) throws IOException {
         int count = in.readInt();
         List<WriteRecord> records = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -95,7 +114,7 @@ final class WriteRecordCodec {
             out.writeUTF(input.region());
             out.writeUTF(input.key());
         }
-        out.writeLong(attributes.cost().toNanos());
+        out.writeLong(EntryAttributes.nanos(attributes.cost()));
         out.writeInt(attributes.weight());
         out.writeDouble(attributes.quality());
         out.writeBoolean(attributes.expires());
@@ -104,7 +123,7 @@ final class WriteRecordCodec {
         }
     }
 
-    private static WriteContent content(DataInputStream in, long now) throws IOException {
+    public static WriteContent content(DataInputStream in, long now) throws IOException {
         String type = in.readUTF();
         int size = in.readInt();
         if (size < 0 || size > in.available()) {

@@ -9,15 +9,16 @@ import java.util.Comparator;
  * @param owner the writer's id, which changes with each start
  * @param sequence the writer's sequence number in the region, from 1
  * @param clock the writes of the key that the writer had seen, including this one
- * @param millis the writer's wall-clock time, later than all those earlier writes
+ * @param time the writer's hybrid clock, later than all those earlier writes
  * @param quality the quality that the writer gave the value
+ * @param agreed whether an atomic operation wrote it under the promises of a majority
  */
 public record WriteStamp(
-        String owner, long sequence, VectorClock clock, long millis, double quality) {
+        String owner, long sequence, VectorClock clock, long time, double quality, boolean agreed) {
 
     /** Orders by time. No two writes compare equal. */
     public static final Comparator<WriteStamp> BY_TIME =
-            Comparator.comparingLong(WriteStamp::millis)
+            Comparator.comparingLong(WriteStamp::time)
                     .thenComparing(WriteStamp::owner)
                     .thenComparingLong(WriteStamp::sequence);
 

@@ -1,0 +1,177 @@
+package io.mpreg.engine.cache.cluster;
+
+import io.mpreg.engine.cache.cluster.protocol.DatedDefinition;
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.operation.ChangeCause;
+import io.mpreg.engine.cache.operation.InvalidationCascade;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionDefinition;
+import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.spi.Invalidation;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The regions of the cluster. Each node passes on every definition and removal that is new to it,
+ * so a peer knows of them before this node's next write. Of two definitions of a name one
+ * {@linkplain DatedDefinition#PRECEDENCE wins}, and a region with other settings starts again,
+ * empty.
+ *
+ * <p><b>Threads.</b> Thread-safe. Lock order: {@code applying}, the locks of the regions, this.
+ */
+final class RegionDirectory {
+    /** The number of removals that a returning peer can learn of. */
+    private static final int MAX_REMOVALS = 4096;
+
+    /** The number of invalidations of unknown regions that are kept; the oldest go first. */
+    private static final int MAX_EARLY = 1024;
+
+    /** An invalidation of a region that this node did not know. */
+    private record Early(String region, Invalidation invalidation, long time) {}
+
+    private final Deque<Early> early = new ArrayDeque<>();
+    private final Regions regions;
+    private final InvalidationCascade cascade;
+    private final PeerOutbox outbox;
+    private final Object applying = new Object();
+    private final Map<String, DatedDefinition> present = new ConcurrentHashMap<>();
+    private final Set<DatedDefinition> removed = new LinkedHashSet<>();
+
+    RegionDirectory(Regions regions, InvalidationCascade cascade, PeerOutbox outbox) {
+        this.regions = regions;
+        this.cascade = cascade;
+        this.outbox = outbox;
+    }
+
+    /** Returns the cluster's definition of a name, which is the wanted one if there is none. */
+    synchronized RegionDefinition define(RegionDefinition wanted) {
+        DatedDefinition known = present.get(wanted.name());
+        if (known != null) {
+            return known.definition();
+        }
+        enter(new DatedDefinition(wanted, outbox.time(), outbox.self()));
+        return wanted;
+    }
+
+    /** Announces that a caller removes a region. */
+    synchronized void remove(String name) {
+        DatedDefinition known = present.get(name);
+        if (known != null) {
+            bury(known);
+        }
+    }
+
+    /**
+     * Passes on an invalidation of an unknown region, and keeps it for a node that is out of reach.
+     */
+    synchronized void invalidateUnknown(String region, Invalidation invalidation) {
+        outbox.invalidateElsewhere(region, invalidation);
+        early.add(new Early(region, invalidation, outbox.time()));
+        if (early.size() > MAX_EARLY) {
+            early.remove();
+        }
+    }
+
+    private void repeatEarly(DatedDefinition learnt) {
+        List<Early> missed;
+        synchronized (this) {
+            missed =
+                    early.stream()
+                            .filter(
+                                    one ->
+                                            one.region().equals(learnt.name())
+                                                    && one.time() > learnt.time())
+                            .toList();
+            early.removeIf(one -> one.region().equals(learnt.name()));
+        }
+        missed.forEach(
+                one -> cascade.invalidate(one.region(), one.invalidation(), ChangeCause.REQUEST));
+    }
+
+    void receive(String from, PeerMessage.Definitions message) {
+        synchronized (applying) {
+            for (DatedDefinition gone : message.removed()) {
+                if (bury(gone)) {
+                    cascade.removeRegion(gone.name(), ChangeCause.ofPeer(from));
+                }
+            }
+            for (DatedDefinition offered : message.present()) {
+                if (enter(offered)) {
+                    reconcile(offered.name(), from);
+                    repeatEarly(offered);
+                }
+            }
+        }
+        if (message.asks()) {
+            sendAll(from, false);
+        }
+    }
+
+    synchronized void sendAll(String peer, boolean asks) {
+        outbox.send(
+                peer,
+                new PeerMessage.Definitions(
+                        List.copyOf(present.values()), List.copyOf(removed), asks));
+    }
+
+    /** Returns a hash of all definitions; 0 for none. */
+    long fingerprint() {
+        return present.values().stream().mapToLong(DatedDefinition::fingerprint).sum();
+    }
+
+    /** Completes the changes that found no room, or met a caller's removal. */
+    void tick() {
+        Set<String> names = new HashSet<>(present.keySet());
+        for (Region region : regions.all()) {
+            if (!names.remove(region.name())) {
+                names.add(region.name());
+            }
+        }
+        for (String name : names) {
+            synchronized (applying) {
+                reconcile(name, "");
+            }
+        }
+    }
+
+    private void reconcile(String name, String from) {
+        Region region = regions.find(name);
+        DatedDefinition known = present.get(name);
+        if (region != null && (known == null || !known.definition().spec().equals(region.spec()))) {
+            cascade.removeRegion(name, ChangeCause.ofPeer(from));
+        }
+        if (known != null) {
+            regions.adopt(known.definition());
+        }
+    }
+
+    /** Returns whether a definition is new and wins. */
+    private synchronized boolean enter(DatedDefinition offered) {
+        DatedDefinition known = present.get(offered.name());
+        if (removed.contains(offered)
+                || (known != null && DatedDefinition.PRECEDENCE.compare(known, offered) <= 0)) {
+            return false;
+        }
+        present.put(offered.name(), offered);
+        outbox.broadcast(new PeerMessage.Definitions(List.of(offered), List.of(), false));
+        return true;
+    }
+
+    /** Records a removal, and returns whether it ends a present region. */
+    private synchronized boolean bury(DatedDefinition gone) {
+        if (removed.add(gone) && removed.size() > MAX_REMOVALS) {
+            removed.remove(removed.iterator().next());
+        }
+        boolean ends = present.remove(gone.name(), gone);
+        if (ends) {
+            outbox.broadcast(new PeerMessage.Definitions(List.of(), List.of(gone), false));
+        }
+        return ends;
+    }
+}

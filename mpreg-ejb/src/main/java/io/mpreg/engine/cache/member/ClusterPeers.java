@@ -1,0 +1,303 @@
+package io.mpreg.engine.cache.member;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
+import io.mpreg.engine.cache.spi.CachePeers;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.time.VectorClock;
+import io.mpreg.wire.bin.BinaryReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The transport of the cache over the links of a cluster. A member is a peer once it has announced
+ * its cache, which a member of an older release never does.
+ *
+ * <p><b>Threads.</b> Thread-safe. Its lock comes after those of the cache, and orders the
+ * broadcasts.
+ */
+public final class ClusterPeers implements CachePeers {
+    private static final String KIND = "cache";
+    private static final Duration BARRIER_TIMEOUT = Duration.ofMinutes(1);
+
+    /** The events of the peers. */
+    interface Listener {
+        /** Sends a peer that is new or has missed messages the means to catch up. */
+        void greet(String peer);
+
+        /** Called after a peer's greeting was applied. */
+        void greeted();
+
+        void joined(String peer);
+
+        /** Called when requests of a peer were lost, or the peer itself. */
+        void lost(String peer, boolean left);
+    }
+
+    private final Cluster cluster;
+    private final Timers timers;
+    private final String self;
+    private final MemoryAccount memory;
+    private final LongAdder dropped = new LongAdder();
+    private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+    private final Map<FrameType, RequestHandler> handlers = new ConcurrentHashMap<>();
+    private volatile BiConsumer<String, Payload> receiver = (from, message) -> {};
+    private long broadcasts;
+
+    private final class Peer {
+        final String id;
+        final Listener listener;
+        final PeerLink link;
+        final RegionTransfers transfers;
+        final DeliveryBarrier barrier;
+
+        /** The number of its latest broadcast that this node has begun to apply. */
+        volatile long begun;
+
+        /** The number up to which its broadcasts are applied; -1 between a gap and a greeting. */
+        volatile long applied = -1;
+
+        Peer(Member member, Listener listener) {
+            this.id = member.toString();
+            this.listener = listener;
+            link = new PeerLink(cluster, member, memory, dropped, this::greet);
+            transfers = new RegionTransfers(cluster, member);
+            barrier =
+                    new DeliveryBarrier(
+                            () -> ask(id, CacheFrames.BARRIER, CacheFrames.EMPTY, BARRIER_TIMEOUT),
+                            timers);
+        }
+
+        void greet() {
+            listener.greet(id);
+            synchronized (ClusterPeers.this) {
+                link.send(new PeerPacket(PeerPacket.GREETED, broadcasts, "", CacheFrames.EMPTY));
+            }
+        }
+
+        void receive(PeerPacket packet) {
+            switch (packet.kind()) {
+                case PeerPacket.DIRECT -> deliver(packet);
+                case PeerPacket.BROADCAST -> {
+                    begun = packet.number();
+                    deliver(packet);
+                    applied = applied + 1 == packet.number() ? packet.number() : -1;
+                }
+                case PeerPacket.GREETED -> {
+                    begun = packet.number();
+                    applied = packet.number();
+                    listener.greeted();
+                }
+                default -> {
+                    // A kind of a later release.
+                }
+            }
+        }
+
+        private void deliver(PeerPacket packet) {
+            Object before =
+                    Correlation.enter(packet.correlation().isEmpty() ? null : packet.correlation());
+            try {
+                receiver.accept(id, new Payload(PeerMessageCodec.TYPE, packet.bytes()));
+            } finally {
+                Correlation.leave(before);
+            }
+        }
+    }
+
+    public ClusterPeers(Cluster cluster, Timers timers, MemoryBudget memory) {
+        this.cluster = cluster;
+        this.timers = timers;
+        this.self = cluster.self().toString();
+        this.memory = memory.account("cache.cluster");
+    }
+
+    /** Registers with the cluster, which must not have started. */
+    void open(Listener listener) {
+        cluster.onFrame(
+                CacheFrames.MESSAGES,
+                (from, bytes, at, length) -> {
+                    Peer peer = peer(from, listener);
+                    BinaryReader in = new BinaryReader(bytes, at, at + length, null);
+                    for (int kind = in.next(); kind > PeerPacket.END; kind = in.next()) {
+                        peer.receive(PeerPacket.read(kind, in));
+                    }
+                });
+        onRequest(
+                CacheFrames.BARRIER,
+                (from, body) -> CompletableFuture.completedFuture(CacheFrames.EMPTY));
+        cluster.catalog()
+                .watch(
+                        KIND,
+                        (member, key, value) -> {
+                            if (value != null) {
+                                peer(member, listener);
+                            }
+                        });
+        cluster.onLost(member -> lost(member, listener));
+        cluster.catalog().put(KIND, "peer", CacheFrames.EMPTY);
+    }
+
+    /* Calls for one member are serial, because its frames cause them. */
+    private Peer peer(Member member, Listener listener) {
+        Peer peer = peers.get(member.toString());
+        if (peer == null) {
+            peer = new Peer(member, listener);
+            listener.joined(peer.id);
+            peers.put(peer.id, peer);
+            peer.greet();
+        }
+        return peer;
+    }
+
+    private void lost(Member member, Listener listener) {
+        boolean left = !cluster.members().contains(member);
+        Peer peer = left ? peers.remove(member.toString()) : peers.get(member.toString());
+        if (peer != null) {
+            listener.lost(peer.id, left);
+            if (!left) {
+                peer.greet();
+            }
+        }
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    /** Returns the number of messages and transfers that found no room. */
+    public long dropped() {
+        return dropped.sum();
+    }
+
+    @Override
+    public String self() {
+        return self;
+    }
+
+    @Override
+    public Set<String> others() {
+        return peers.keySet();
+    }
+
+    /** Returns this node and its peers. */
+    List<String> all() {
+        List<String> all = new ArrayList<>(peers.keySet());
+        all.add(self);
+        return all;
+    }
+
+    @Override
+    public long time() {
+        return cluster.clock().next();
+    }
+
+    @Override
+    public void send(String id, Payload message) {
+        Peer peer = peers.get(id);
+        if (peer != null) {
+            peer.link.send(PeerPacket.of(PeerPacket.DIRECT, 0, message));
+        }
+    }
+
+    @Override
+    public synchronized void broadcast(Payload message) {
+        PeerPacket packet = PeerPacket.of(PeerPacket.BROADCAST, ++broadcasts, message);
+        peers.values().forEach(peer -> peer.link.send(packet));
+    }
+
+    @Override
+    public void transfer(String id, String region, List<Supplier<Payload>> parts) {
+        Peer peer = peers.get(id);
+        if (peer != null && !peer.transfers.add(region, parts)) {
+            dropped.increment();
+        }
+    }
+
+    @Override
+    public void deliverTo(BiConsumer<String, Payload> receiver) {
+        this.receiver = receiver;
+    }
+
+    void onRequest(FrameType type, RequestHandler handler) {
+        handlers.put(type, handler);
+        cluster.onRequest(type, handler);
+    }
+
+    /** Sends a request to this node or to a peer, which gets it after all earlier messages. */
+    CompletableFuture<byte[]> ask(String id, FrameType type, byte[] body, Duration timeout) {
+        CompletableFuture<byte[]> reply =
+                id.equals(self)
+                        ? CompletableFuture.completedFuture(body)
+                                .thenCompose(
+                                        own ->
+                                                Objects.requireNonNull(handlers.get(type))
+                                                        .answer(cluster.self(), own))
+                        : new CompletableFuture<>();
+        Peer peer = peers.get(id);
+        if (peer != null) {
+            peer.link.ask(type, body, timeout, reply);
+        } else if (!id.equals(self)) {
+            fail(reply, ErrorCode.UNAVAILABLE, id, "has left");
+        }
+        if (!reply.isDone()) {
+            Timers.Timer timer =
+                    timers.schedule(
+                            timeout,
+                            () -> fail(reply, ErrorCode.TIMED_OUT, id, "did not answer in time"));
+            var unused = reply.whenComplete((answer, failure) -> timer.cancel());
+        }
+        return reply;
+    }
+
+    private static void fail(CompletableFuture<?> reply, ErrorCode code, String id, String reason) {
+        reply.completeExceptionally(
+                MpregException.of(code, "node '" + CachePeers.node(id) + "' " + reason));
+    }
+
+    /** Completes when all peers have applied the messages so far, or are silent. */
+    CompletableFuture<Void> delivered() {
+        return CompletableFuture.allOf(
+                peers.values().stream()
+                        .map(peer -> peer.barrier.await())
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Returns the broadcasts of each node that may have had an effect here. */
+    synchronized VectorClock begun() {
+        Map<String, Long> counts = new HashMap<>();
+        peers.forEach((id, peer) -> counts.put(id, peer.begun));
+        counts.put(self, broadcasts);
+        return new VectorClock(counts);
+    }
+
+    /** Returns whether this node has applied all broadcasts that another has {@link #begun}. */
+    boolean hasApplied(VectorClock counts) {
+        return counts.counts().keySet().stream()
+                .allMatch(
+                        id -> {
+                            Peer peer = peers.get(id);
+                            return id.equals(self)
+                                    || (peer != null && peer.applied >= counts.of(id));
+                        });
+    }
+}

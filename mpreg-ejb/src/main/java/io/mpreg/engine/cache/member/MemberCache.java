@@ -1,0 +1,222 @@
+package io.mpreg.engine.cache.member;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.cluster.PeerCluster;
+import io.mpreg.engine.cache.region.InFlightLoad;
+import io.mpreg.engine.cache.region.KeyCoordination;
+import io.mpreg.engine.cache.region.LocalLoadQueue;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.region.SharedRegionState;
+import io.mpreg.engine.cache.spi.CoordinationSettings;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The coordination of keys among the members of a cluster.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class MemberCache implements KeyCoordination {
+    /** The time after its start in which a node without peers may still be about to find them. */
+    private static final Duration STARTING = Duration.ofMinutes(1);
+
+    private static final Duration GOODBYE_TIME = Duration.ofSeconds(1);
+
+    private final ClusterPeers peers;
+    private final Timers timers;
+    private final Duration joinTime;
+    private final Electorate electorate;
+    private final ClusterLeases leases;
+    private final ClusterLoads loads;
+    private final LocalLoadQueue localLoads;
+    private final KeyAgreement.Services agreement;
+    private final CompletableFuture<Boolean> joined = new CompletableFuture<>();
+
+    /** The actions that end the waits of blocked callers. */
+    private final Set<Runnable> waits = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean closed;
+
+    /** Registers with the cluster, which must not have started. */
+    public MemberCache(
+            ClusterPeers peers,
+            PeerCluster coordinators,
+            Regions regions,
+            SharedRegionState shared,
+            Platform platform) {
+        CoordinationSettings settings = regions.settings().coordination();
+        this.peers = peers;
+        timers = platform.timers();
+        joinTime = settings.checkTimeout();
+        electorate = new Electorate(platform.clock(), settings.quorumTime());
+        electorate.joined(peers.self());
+        leases = new ClusterLeases(peers);
+        loads = new ClusterLoads(peers, leases, regions, shared, timers);
+        localLoads = new LocalLoadQueue(timers);
+        KeyPromises promises = new KeyPromises(peers, regions, electorate, platform.clock());
+        agreement =
+                new KeyAgreement.Services(
+                        peers,
+                        leases,
+                        promises,
+                        electorate,
+                        platform,
+                        settings.checkTimeout().multipliedBy(2));
+        timers.schedule(STARTING, () -> joined.complete(false));
+        peers.onRequest(
+                CacheFrames.GOODBYE,
+                (from, body) -> {
+                    electorate.resigned(from.toString());
+                    return CompletableFuture.completedFuture(CacheFrames.EMPTY);
+                });
+        peers.open(new PeerEvents(coordinators));
+    }
+
+    private final class PeerEvents implements ClusterPeers.Listener {
+        private final PeerCluster coordinators;
+
+        PeerEvents(PeerCluster coordinators) {
+            this.coordinators = coordinators;
+        }
+
+        @Override
+        public void greet(String peer) {
+            coordinators.greet(peer);
+        }
+
+        @Override
+        public void greeted() {
+            joined.complete(true);
+        }
+
+        @Override
+        public void joined(String peer) {
+            electorate.joined(peer);
+            // This node votes again if it returns after a goodbye.
+            electorate.joined(peers.self());
+        }
+
+        @Override
+        public void lost(String peer, boolean left) {
+            if (left) {
+                electorate.lost(peer);
+            }
+            leases.lost(peer);
+        }
+    }
+
+    @Override
+    public boolean isClustered() {
+        return true;
+    }
+
+    @Override
+    public boolean isJoining() {
+        return !joined.isDone();
+    }
+
+    @Override
+    public void awaitJoin() {
+        if (isJoining()) {
+            timers.schedule(joinTime, () -> joined.complete(false));
+            await(joined, () -> joined.complete(false));
+        }
+    }
+
+    @Override
+    public <R> Region.Changed<R> change(
+            Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+        if (!region.isReplicated()) {
+            return region.change(key, change);
+        }
+        CompletableFuture<Region.Changed<R>> result =
+                new KeyAgreement<>(agreement, region, key, change).start();
+        return await(
+                result,
+                () ->
+                        result.completeExceptionally(
+                                MpregException.of(
+                                        ErrorCode.TIMED_OUT,
+                                        "the node stopped during the atomic operation on '"
+                                                + new KeyRef(region.name(), key)
+                                                + "', which may or may not take effect")));
+    }
+
+    private boolean sharesLoads(Region region) {
+        return region.spec().mode() != RegionSpec.Mode.LOCAL && !peers.others().isEmpty();
+    }
+
+    @Override
+    public CompletableFuture<Optional<Payload>> turn(
+            Region region, InFlightLoad load, Duration patience) {
+        return sharesLoads(region)
+                ? loads.turn(region, load, patience)
+                : localLoads.turn(region, load, patience);
+    }
+
+    @Override
+    public Optional<Payload> awaitTurn(Region region, InFlightLoad load, Duration patience) {
+        if (!sharesLoads(region)) {
+            return Optional.empty();
+        }
+        CompletableFuture<Optional<Payload>> turn = loads.turn(region, load, patience);
+        return await(turn, () -> turn.complete(Optional.empty()));
+    }
+
+    @Override
+    public CompletableFuture<Void> delivered() {
+        return peers.delivered();
+    }
+
+    private <T> T await(CompletableFuture<T> future, Runnable atClose) {
+        waits.add(atClose);
+        try {
+            if (closed) {
+                atClose.run();
+            }
+            return peers.cluster().await(future);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            waits.remove(atClose);
+        }
+    }
+
+    @Override
+    public void leave() {
+        CompletableFuture<Void> heard =
+                CompletableFuture.allOf(
+                        peers.all().stream()
+                                .map(
+                                        node ->
+                                                peers.ask(
+                                                                node,
+                                                                CacheFrames.GOODBYE,
+                                                                CacheFrames.EMPTY,
+                                                                GOODBYE_TIME)
+                                                        .exceptionally(silent -> CacheFrames.EMPTY))
+                                .toArray(CompletableFuture<?>[]::new));
+        peers.cluster().await(heard);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        leave();
+        waits.forEach(Runnable::run);
+    }
+}

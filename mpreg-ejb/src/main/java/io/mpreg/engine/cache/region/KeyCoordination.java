@@ -1,0 +1,61 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.Payload;
+import io.mpreg.engine.cache.store.RegionEntry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The port for operations on a key that wait for other callers or nodes. The defaults are those of
+ * a single node.
+ *
+ * <p><b>Threads.</b> Thread-safe. Called without locks.
+ */
+public interface KeyCoordination {
+    /** Returns whether the node can have peers. */
+    default boolean isClustered() {
+        return false;
+    }
+
+    /** Returns whether a node that has just started may still learn of its cluster's regions. */
+    default boolean isJoining() {
+        return false;
+    }
+
+    /** Blocks until {@link #isJoining} is false. */
+    default void awaitJoin() {}
+
+    /** Runs {@link Region#change}; in a replicated region, on the latest entry of all nodes. */
+    default <R> Region.Changed<R> change(
+            Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+        return region.change(key, change);
+    }
+
+    /**
+     * Queues a load behind the others of its key. Completes with their value, or empty when this
+     * load is to run; it never fails.
+     */
+    CompletableFuture<Optional<Payload>> turn(Region region, InFlightLoad load, Duration patience);
+
+    /** Blocks for the {@link #turn} of a load that callers on this node already share. */
+    default Optional<Payload> awaitTurn(Region region, InFlightLoad load, Duration patience) {
+        return Optional.empty();
+    }
+
+    /** Completes when the peers have applied this node's changes so far, or are silent. */
+    default CompletableFuture<Void> delivered() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Sends the waiting messages and says goodbye, so that the peers need no majority with this
+     * node. It blocks briefly.
+     */
+    default void leave() {}
+
+    /** Ends all waits for other nodes. */
+    default void close() {}
+}

@@ -1,0 +1,17 @@
+package io.mpreg.engine.cache.spi;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The dependence of a region on other nodes, for sessions. The engine's cache clients implement it.
+ */
+public interface ClusteredRegion {
+    /** Returns whether an atomic operation waits for other nodes. */
+    boolean atomicsBlock();
+
+    /** Returns whether changes of entries go to other nodes. */
+    boolean isShared();
+
+    /** Completes when the other nodes have applied this node's changes so far, or are silent. */
+    CompletableFuture<Void> delivered();
+}

@@ -1,0 +1,67 @@
+package io.mpreg.engine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.Value;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheLoader;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.client.RemoteMpregClient;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Bulk operations and single flight of clients that speak the protocol. */
+class RemoteCacheTest {
+    @TempDir Path data;
+
+    @Test
+    void manyKeysAreOneRequestAndABadOneStoresNone() throws InterruptedException {
+        try (RecordedNode node = new RecordedNode(data);
+                RemoteMpregClient client = node.connect()) {
+            CacheClient region = client.cache("r");
+            assertThat(region.putAll(Map.of("a", 1, "b", "two"), PutOptions.NONE.tags("t")))
+                    .isEqualTo(2);
+            assertThat(node.next(Map.class, any -> true).size()).isEqualTo(2);
+            assertThatThrownBy(() -> region.putAll(Map.of("c", 3, "", 4), PutOptions.NONE))
+                    .hasMessageContaining("entries");
+            Map<String, Value> found = region.getAll(List.of("b", "c", "a"));
+            assertThat(node.next(List.class, any -> true).size()).isEqualTo(3);
+            assertThat(found.keySet()).containsExactly("b", "a");
+            assertThat(found.get("b").as(String.class)).isEqualTo("two");
+            assertThat(region.invalidateTag("t")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aSecondClientWaitsForTheLoadOfTheFirst() {
+        try (RecordedNode node = new RecordedNode(data);
+                RemoteMpregClient first = node.connect();
+                RemoteMpregClient second = node.connect()) {
+            CompletableFuture<String> waited = new CompletableFuture<>();
+            CacheLoader<String> slow =
+                    key -> {
+                        node.forget();
+                        var unused =
+                                waited.completeAsync(
+                                        () ->
+                                                second.cache("r")
+                                                        .getOrLoad(
+                                                                key,
+                                                                String.class,
+                                                                same -> "second",
+                                                                PutOptions.NONE));
+                        // Its lookup, and its request for the turn.
+                        node.next(String.class, "r"::equals);
+                        node.next(String.class, "r"::equals);
+                        return "first";
+                    };
+            first.cache("r").getOrLoad("k", String.class, slow, PutOptions.NONE);
+            assertThat(waited.join()).isEqualTo("first");
+        }
+    }
+}
