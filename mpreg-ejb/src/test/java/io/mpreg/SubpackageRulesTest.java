@@ -30,6 +30,9 @@ class SubpackageRulesTest {
                             "member cluster cluster.protocol operation region store structure spi"),
                     Map.entry("cluster", "catalog link spi"),
                     Map.entry("consensus", "raft log spi"),
+                    Map.entry(
+                            "federation",
+                            "carrier durable relay link rule graph core protocol spi"),
                     Map.entry("journal", "maintenance recovery log segment disk spi"),
                     Map.entry(
                             "pubsub",

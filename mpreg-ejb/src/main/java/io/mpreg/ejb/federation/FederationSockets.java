@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -131,6 +132,11 @@ public final class FederationSockets implements LinkDialler, AutoCloseable {
                 : "HTTP "
                         + status
                         + "; is MPREG running there, with a key mpreg.federation.link.* for this cluster?";
+    }
+
+    @Override
+    public Optional<Executor> threads() {
+        return Optional.of(threads);
     }
 
     @Override

@@ -77,6 +77,18 @@ public final class DataSources {
             case CACHE -> reader.allows(Action.CACHE_READ, event.trackingId().split(":", 2)[0]);
             case PUBSUB ->
                     event.topic().map(topic -> reader.allows(Action.SUBSCRIBE, topic)).orElse(true);
+            case FEDERATION -> readsCrossing(reader, event.details());
+            default -> reader.oversees();
+        };
+    }
+
+    private static boolean readsCrossing(Permissions reader, Map<String, String> details) {
+        String name = details.getOrDefault("name", "");
+        return switch (details.getOrDefault("kind", "")) {
+            case "PUBSUB" -> reader.allows(Action.SUBSCRIBE, name);
+            case "RPC" -> reader.seesFunction(name);
+            case "QUEUE" -> reader.allows(Action.BROWSE, name);
+            case "CACHE" -> reader.allows(Action.CACHE_READ, name);
             default -> reader.oversees();
         };
     }

@@ -85,7 +85,8 @@ public final class PrincipalHeader {
         return false;
     }
 
-    private static boolean isReserved(String header) {
+    /** Returns whether a header names the sender or its roles, in any spelling. */
+    public static boolean isReserved(String header) {
         String name = header.strip();
         return name.equalsIgnoreCase(Headers.PRINCIPAL) || name.equalsIgnoreCase(Headers.ROLES);
     }

@@ -68,6 +68,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         SystemMetrics.register(systems, sessions);
         systems.cluster().ifPresent(sessions::join);
         systems.queries().findRequestsIn(sessions::requests);
+        systems.federation().ifPresent(links -> links.receiveIn(sessions.gathering(Runnable::run)));
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
         systems.cluster()
                 .ifPresent(
@@ -212,6 +213,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     @Override
     public void close() {
         stopping = true;
+        // Other clusters keep their messages, instead of sending them to departing subscribers.
+        systems.federation().ifPresent(FederationPort::close);
         Shutdown.closeAll(List.<AutoCloseable>of(this::handOver, sessions, systems));
     }
 

@@ -146,7 +146,10 @@ final class NodeClient implements SessionClient {
         if (!permissions.allows(Action.PUBLISH, topic)) {
             permissions.authorize(Action.SUBSCRIBE, topic);
         }
-        return systems.router().explain(TopicName.of(topic), kind, guarantee);
+        Explanation local = systems.router().explain(TopicName.of(topic), kind, guarantee);
+        return systems.federation()
+                .map(links -> links.explain(local, kind.orElse(MessageKind.PUBSUB), guarantee))
+                .orElse(local);
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.consensus.JournalDisk;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.federation.FederationEngine;
+import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -39,6 +41,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The four systems of a node, on one router and watched by one monitor.
@@ -67,6 +70,7 @@ final class Systems implements AutoCloseable {
     private final QueueReplicas replicas;
     private final CacheEngine cache;
     private final TransactionEngine transactions;
+    private final @Nullable FederationEngine federation;
 
     /** The started systems in closing order: each comes before the systems that it calls. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -107,6 +111,10 @@ final class Systems implements AutoCloseable {
                                     monitor, settings.monitor(), info, platform, gate, cluster));
             router = new UnifiedRouter(info, settings.router(), platform.clock());
             cluster.ifPresent(members -> router.expectCluster());
+            FederationEngine.Starting federating =
+                    settings.federation().isPresent()
+                            ? new FederationEngine.Starting(settings.federation().get(), router)
+                            : null;
             policies = Policies.of(new PolicyBook(router, settings.router().policies()), cluster);
             cache =
                     track(
@@ -193,6 +201,7 @@ final class Systems implements AutoCloseable {
             }
             exchange.keepPublicationsIn(queues::existing);
             journal().ifPresent(journal -> JournalGauges.register(monitor, journal));
+            federation = federating == null ? null : federate(federating, settings);
             transactions =
                     track(
                             new TransactionEngine(
@@ -220,6 +229,28 @@ final class Systems implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    private FederationEngine federate(FederationEngine.Starting starting, NodeSettings settings) {
+        FederationEngine engine =
+                track(
+                        starting.connect(
+                                new FederatedNode(
+                                        info,
+                                        platform,
+                                        ulids,
+                                        gate,
+                                        memory,
+                                        monitor,
+                                        queries.timelines(),
+                                        router,
+                                        settings.router(),
+                                        cluster,
+                                        queues::client),
+                                new FederationEngine.Participants(exchange, rpc, queues, cache)));
+        engine.gauges(monitor::gauge);
+        metrics.add(engine::report);
+        return engine;
     }
 
     private void join(Cluster members) {
@@ -285,7 +316,7 @@ final class Systems implements AutoCloseable {
     }
 
     Optional<FederationPort> federation() {
-        return Optional.empty();
+        return Optional.ofNullable(federation);
     }
 
     Optional<Cluster> cluster() {

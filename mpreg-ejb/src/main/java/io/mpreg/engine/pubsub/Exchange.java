@@ -30,6 +30,7 @@ import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.route.Router;
@@ -164,6 +165,11 @@ public final class Exchange implements AutoCloseable {
         if (joined != null) {
             joined.receiveIn(context);
         }
+    }
+
+    /** Extends pub/sub to other clusters. Call it once, before there are clients. */
+    public void exportThrough(PublicationExport export) {
+        publisher.exportThrough(export);
     }
 
     /** Creates a client with its own namespace of subscription ids. */

@@ -206,7 +206,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         return limit(entry, interest.reach());
     }
 
-    private String limit(Entry entry, Reach reach) {
+    String limit(Entry entry, Reach reach) {
         int hops = reach.federationHops();
         if (hops > 0 && query.passed().size() + hops > settings.maxHops()) {
             return "it would pass more than " + settings.maxHops() + " clusters";

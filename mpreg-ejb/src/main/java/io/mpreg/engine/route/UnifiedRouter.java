@@ -44,6 +44,7 @@ public final class UnifiedRouter implements Router {
     private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
 
     private volatile @Nullable ClusterRouting cluster;
+    private volatile @Nullable InterestObserver observer;
 
     /** The registrations between {@link #expectCluster} and {@link #join}. */
     private volatile @Nullable Set<Entry> early;
@@ -78,7 +79,16 @@ public final class UnifiedRouter implements Router {
         early = null;
     }
 
+    /** Sets the observer of all later registrations. */
+    public void observe(InterestObserver of) {
+        observer = of;
+    }
+
     private void announce(TopicPattern pattern, Interest interest, boolean added) {
+        InterestObserver watching = observer;
+        if (watching != null) {
+            watching.changed(pattern, interest, added);
+        }
         if (early != null && remembers(new Entry(pattern, interest), added)) {
             return;
         }
@@ -317,6 +327,18 @@ public final class UnifiedRouter implements Router {
         Query query = Query.of(topic, kind, priority);
         return select(query, policies.first(topic, kind, query.effectivePriority()).policy())
                 .excludedByPolicy();
+    }
+
+    /** Returns the limit of a policy that keeps a message from an interest; empty if none does. */
+    public String limit(TopicName topic, MessageKind kind, Interest interest) {
+        Query query = Query.of(topic, kind);
+        return new RouteSelection(
+                        node,
+                        settings,
+                        estimates,
+                        query,
+                        policies.first(topic, kind, query.effectivePriority()).policy())
+                .limit(new Entry(DEFAULT.pattern(), interest), interest.reach());
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {

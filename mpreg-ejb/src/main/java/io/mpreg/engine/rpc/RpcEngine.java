@@ -19,12 +19,14 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
+import io.mpreg.engine.rpc.cluster.FederatedRpc;
 import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.CallView;
+import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -218,6 +220,11 @@ public final class RpcEngine implements AutoCloseable {
     /** Reports the metrics of RPC. */
     public void report(MetricSink out) {
         requests.report(out);
+    }
+
+    /** Returns the port for calls between clusters. */
+    public ForeignCalls foreignCalls() {
+        return new FederatedRpc(host, providers, () -> resultCache);
     }
 
     /** Publishes the end of every command from now on, even if its request has progress off. */

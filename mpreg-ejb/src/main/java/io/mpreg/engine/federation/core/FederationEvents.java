@@ -1,34 +1,33 @@
 package io.mpreg.engine.federation.core;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.monitor.Event;
-import io.mpreg.engine.federation.spi.FederatedNode;
-import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.api.Guarantee;
-import java.util.HashMap;
 import io.mpreg.api.Headers;
-import io.mpreg.wire.json.Json;
-import java.lang.System.Logger.Level;
-import io.mpreg.engine.log.LogText;
-import java.lang.System.Logger;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.Map;
-import io.mpreg.engine.route.MessageKind;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
-import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
-import io.mpreg.engine.topic.TopicName;
-import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.engine.federation.spi.FederatedNode;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.monitor.Event;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.json.Json;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+
 /**
  * The monitor events, control topics and drop counts of federation.
  *
@@ -36,86 +35,170 @@ import io.mpreg.engine.route.UnifiedMessage;
  */
 public final class FederationEvents {
 
-private static final Logger LOG = System.getLogger(FederationEvents.class.getName());
-private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
-private static final int MAX_KEYS = 1_000;
-private static final String FORWARD = "mpreg.federation.forward.";
+    private static final Logger LOG = System.getLogger(FederationEvents.class.getName());
+    private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final int MAX_KEYS = 1_000;
 
-private final FederatedNode node;
-private final Map<String, Map<String, Long>> drops = new ConcurrentHashMap<>();
-private final Map<String, Long> warned = new HashMap<>();
-private final LongAdder dropped = new LongAdder();
-private final AtomicInteger watchers = new AtomicInteger();
+    /** The prefix of the control topics of forwarded messages. */
+    public static final String FORWARD = "mpreg.federation.forward.";
 
-FederationEvents(FederatedNode node) { this.node = node; }
+    private final FederatedNode node;
+    private final Map<String, Map<String, Long>> drops = new ConcurrentHashMap<>();
+    private final Map<String, Long> warned = new HashMap<>();
+    private final LongAdder dropped = new LongAdder();
+    private final BooleanSupplier forwardingWatched;
 
-/** Counts the subscriptions to control topics that see forwarded messages. */
-public void watched(TopicPattern pattern, boolean added) {
-if (pattern.overlaps(TopicPattern.of(FORWARD + '#'))) { watchers.addAndGet(added ? 1 : -1); }
-}
+    FederationEvents(FederatedNode node, BooleanSupplier forwardingWatched) {
+        this.node = node;
+        this.forwardingWatched = forwardingWatched;
+    }
 
-/** Records that a message has left on a link. */
-public void forwarded(Envelope envelope) {
-record("federation.forwarded", envelope, null, "");
-if (watchers.get() > 0) {
-FederationMessage message = envelope.message();
-String base = FORWARD + envelope.target();
-publish(topic(base + '.' + message.name()).orElseGet(() -> TopicName.of(base)), Map.of("messageId", message.id().toString(), "kind", message.operation().kind().name(), "name", message.name(), "path", envelope.path()));
-}
-}
+    /** Records that a link has come up or gone down. */
+    public void link(String neighbour, boolean up) {
+        if (node.monitor().watches(MpregSystem.FEDERATION)) {
+            Object id = node.monitor().trackingId(MpregSystem.FEDERATION);
+            node.monitor()
+                    .record(
+                            new Event(
+                                    id,
+                                    id,
+                                    up ? "federation.linked" : "federation.unlinked",
+                                    MpregSystem.FEDERATION,
+                                    null,
+                                    null,
+                                    0,
+                                    up,
+                                    Map.of("link", neighbour)));
+        }
+    }
 
-/** Records that a message has reached its target. */
-public void received(Envelope envelope) { record("federation.received", envelope, envelope.message().operation().system(), ""); }
+    /** Records that a message has left on a link. */
+    public void forwarded(String link, Envelope envelope) {
+        record("federation.forwarded", envelope, link, "");
+        if (forwardingWatched.getAsBoolean()) {
+            FederationMessage message = envelope.message();
+            String base = FORWARD + envelope.target();
+            publish(
+                    topic(base + '.' + message.name()).orElseGet(() -> TopicName.of(base)),
+                    Map.of(
+                            "messageId",
+                            message.id().toString(),
+                            "kind",
+                            message.operation().kind().name(),
+                            "name",
+                            message.name(),
+                            "path",
+                            envelope.path()));
+        }
+    }
 
-/** Counts a drop for the link on which the message came or, at its source, was to leave. */
-public void dropped(Envelope envelope, DropCause cause) {
-int here = envelope.route().indexOf(node.info().cluster());
-dropped(envelope.route().get(here > 0 ? here - 1 : 1), envelope, cause);
-}
+    /** Records that a message has come in on a link. */
+    public void received(String link, Envelope envelope) {
+        record("federation.received", envelope, link, "");
+    }
 
-public void dropped(String link, Envelope envelope, DropCause cause) {
-count(link, cause);
-if (envelope.type().hasMessage() && cause != DropCause.DUPLICATE) { record("federation.dropped", envelope, null, cause.word()); }
-}
+    /** Counts a drop for the link on which the message came or, at its source, was to leave. */
+    public void dropped(Envelope envelope, DropCause cause) {
+        int here = envelope.route().indexOf(node.info().cluster());
+        dropped(envelope.route().get(here > 0 ? here - 1 : 1), envelope, cause);
+    }
 
-public void count(String link, DropCause cause) {
-dropped.increment();
-if (drops.size() < MAX_KEYS || drops.containsKey(link)) { drops.computeIfAbsent(link, name -> new ConcurrentHashMap<>()).merge(cause.word(), 1L, Long::sum); }
-}
+    public void dropped(String link, Envelope envelope, DropCause cause) {
+        count(link, cause);
+        if (envelope.type().hasMessage() && cause != DropCause.DUPLICATE) {
+            record("federation.dropped", envelope, link, cause.word());
+        }
+    }
 
-public long drops() { return dropped.sum(); }
+    public void count(String link, DropCause cause) {
+        dropped.increment();
+        if (drops.size() < MAX_KEYS || drops.containsKey(link)) {
+            drops.computeIfAbsent(link, name -> new ConcurrentHashMap<>())
+                    .merge(cause.word(), 1L, Long::sum);
+        }
+    }
 
-public Map<String, Long> drops(String link) { return drops.getOrDefault(link, Map.of()); }
+    public long drops() {
+        return dropped.sum();
+    }
 
-private void record(String type, Envelope envelope, @Nullable MpregSystem target, String reason) {
-if (!node.monitor().watches(MpregSystem.FEDERATION)) { return; }
-FederationMessage message = envelope.message();
-String path = String.join(",", envelope.path());
-String kind = message.operation().kind().name();
-String name = LogText.of(message.name());
-node.monitor().record(new Event(message.id(), message.correlation(), type, MpregSystem.FEDERATION, target, message.operation() == FederationMessage.Operation.PUBLISH ? topic(message.name()).orElse(null) : null, 0, reason.isEmpty(), reason.isEmpty() ? Map.of("path", path, "kind", kind, "name", name) : Map.of("path", path, "kind", kind, "name", name, "reason", reason)));
-}
+    public Map<String, Long> drops(String link) {
+        return drops.getOrDefault(link, Map.of());
+    }
 
-private static Optional<TopicName> topic(String name) {
-try { return Optional.of(TopicName.of(name)); } catch (MpregRequestException invalid) { return Optional.empty(); }
-}
+    private void record(String type, Envelope envelope, String link, String reason) {
+        if (!node.monitor().watches(MpregSystem.FEDERATION)) {
+            return;
+        }
+        FederationMessage message = envelope.message();
+        String path = String.join(",", envelope.path());
+        String kind = message.operation().kind().name();
+        String name = message.name();
+        node.monitor()
+                .record(
+                        new Event(
+                                message.id(),
+                                message.correlation(),
+                                type,
+                                MpregSystem.FEDERATION,
+                                null,
+                                message.operation() == FederationMessage.Operation.PUBLISH
+                                        ? topic(message.name()).orElse(null)
+                                        : null,
+                                0,
+                                reason.isEmpty(),
+                                reason.isEmpty()
+                                        ? Map.of(
+                                                "cluster", link, "path", path, "kind", kind, "name",
+                                                name)
+                                        : Map.of(
+                                                "cluster", link, "path", path, "kind", kind, "name",
+                                                name, "reason", reason)));
+    }
 
-/** Publishes {@code mpreg.federation.cluster.{cluster}.{change}}. */
-public void announce(String change, RemoteCluster cluster) {
-publish(TopicName.of("mpreg.federation.cluster." + cluster.name() + '.' + change), Map.of("cluster", cluster.name(), "path", cluster.path()));
-}
+    private static Optional<TopicName> topic(String name) {
+        try {
+            return Optional.of(TopicName.of(name));
+        } catch (MpregRequestException invalid) {
+            return Optional.empty();
+        }
+    }
 
-/** Publishes a control event. */
-public void publish(TopicName topic, Map<String, ?> facts) {
-node.router().dispatch(new UnifiedMessage(node.ulids().next(), topic, MessageKind.CONTROL, Guarantee.FIRE_AND_FORGET, Priority.NORMAL, Payload.json(Json.write(facts)), Headers.NONE, Provenance.local(MpregSystem.FEDERATION, node.info().cluster()), node.platform().clock().millis(), UnifiedMessage.NO_DEADLINE));
-}
+    /** Publishes {@code mpreg.federation.cluster.{cluster}.{change}}. */
+    public void announce(String change, RemoteCluster cluster) {
+        publish(
+                TopicName.of("mpreg.federation.cluster." + cluster.name() + '.' + change),
+                Map.of("cluster", cluster.name(), "path", cluster.path()));
+    }
 
-/** Logs a problem, at most once a minute for each subject and code. */
-public synchronized void warn(String subject, MpregException problem) {
-long now = node.platform().clock().nanos();
-warned.values().removeIf(at -> now - at > QUIET_NANOS);
-if (warned.size() < MAX_KEYS && warned.putIfAbsent(subject + problem.code(), now) == null) {
-LOG.log(Level.WARNING, "{0}: federation: {1}: {2}", problem.code().id(), subject, LogText.of(problem.getMessage()));
-}
-}
+    /** Publishes a control event. */
+    public void publish(TopicName topic, Map<String, ?> facts) {
+        node.router()
+                .dispatch(
+                        new UnifiedMessage(
+                                node.ulids().next(),
+                                topic,
+                                MessageKind.CONTROL,
+                                Guarantee.FIRE_AND_FORGET,
+                                Priority.NORMAL,
+                                Payload.json(Json.write(facts)),
+                                Headers.NONE,
+                                Provenance.local(MpregSystem.FEDERATION, node.info().cluster()),
+                                node.platform().clock().millis(),
+                                UnifiedMessage.NO_DEADLINE));
+    }
+
+    /** Logs a problem, at most once a minute for each subject and code. */
+    public synchronized void warn(String subject, MpregException problem) {
+        long now = node.platform().clock().nanos();
+        warned.values().removeIf(at -> now - at > QUIET_NANOS);
+        if (warned.size() < MAX_KEYS && warned.putIfAbsent(subject + problem.code(), now) == null) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0}: federation: {1}: {2}",
+                    problem.code().id(),
+                    subject,
+                    LogText.of(problem.getMessage()));
+        }
+    }
 }

@@ -1,24 +1,26 @@
 package io.mpreg.engine.federation.core;
 
-import io.mpreg.wire.bin.BinaryException;
-import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.time.Clock;
-import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
-import java.time.Duration;
-import io.mpreg.api.ErrorCode;
-import java.util.concurrent.Executor;
-import io.mpreg.engine.federation.spi.FederatedNode;
-import io.mpreg.engine.federation.spi.FederationSettings;
-import io.mpreg.concurrent.Futures;
-import java.util.Map;
-import io.mpreg.engine.memory.MemoryAccount;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.federation.spi.FederatedNode;
+import io.mpreg.engine.federation.spi.FederationSettings;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.bin.BinaryException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
 /**
  * The settings and services of one node's federation.
  *
@@ -26,55 +28,90 @@ import io.mpreg.api.queue.QueueSpec;
  */
 public final class FederationHost {
 
-public final FederationSettings settings;
-public final FederatedNode node;
+    public final FederationSettings settings;
+    public final FederatedNode node;
 
-/** The id of this cluster. */
-public final String self;
+    /** The id of this cluster. */
+    public final String self;
 
-public final Clock clock;
-public final MemoryAccount memory;
-public final FederationEvents events;
+    public final Clock clock;
+    public final MemoryAccount memory;
+    public final FederationEvents events;
 
-/** The loop of links and routes. Its tasks never wait. */
-public final EventLoop linkLoop;
+    /** The loop of links and routes. Its tasks never wait. */
+    public final EventLoop linkLoop;
 
-/** The loop of link queues, guaranteed arrivals and offers. Its tasks may wait for a store. */
-public final EventLoop storeLoop;
+    /** The loop of link queues, guaranteed arrivals and offers. Its tasks may wait for a store. */
+    public final EventLoop storeLoop;
 
-public FederationHost(FederationSettings settings, FederatedNode node) {
-this.settings = settings;
-this.node = node;
-self = node.info().cluster();
-clock = node.platform().clock();
-memory = node.memory().account("federation");
-events = new FederationEvents(node);
-linkLoop = new EventLoop(node.cluster().map(Cluster::workers).orElse(node.platform().workers()), node.platform().timers());
-storeLoop = new EventLoop(node.platform().workers(), node.platform().timers());
-}
+    public FederationHost(
+            FederationSettings settings, FederatedNode node, BooleanSupplier forwardingWatched) {
+        this.settings = settings;
+        this.node = node;
+        self = node.info().cluster();
+        clock = node.platform().clock();
+        memory = node.memory().account("federation");
+        events = new FederationEvents(node, forwardingWatched);
+        linkLoop =
+                new EventLoop(
+                        node.cluster().map(Cluster::workers).orElse(node.platform().workers()),
+                        node.platform().timers());
+        storeLoop = new EventLoop(node.platform().workers(), node.platform().timers());
+    }
 
-/** Returns the time that another cluster has to answer. */
-public Duration timeout() { return node.routing().federationTimeout(); }
+    /** Returns the time that another cluster has to answer. */
+    public Duration timeout() {
+        return node.routing().federationTimeout();
+    }
 
-/** Returns whether a time has passed since a reading of the monotonic clock. */
-public boolean elapsed(long since, Duration time) { return clock.nanos() - since >= time.toNanos(); }
+    /** Returns whether a time has passed since a reading of the monotonic clock. */
+    public boolean elapsed(long since, Duration time) {
+        return clock.nanos() - since >= time.toNanos();
+    }
 
-/** Returns a random number of 38 bits, shifted so that it can be counted up. */
-public long newSeries() { return (node.ulids().next().low() * 0x9E3779B97F4A7C15L >>> 26) << 24; }
+    /** Returns a random number of 38 bits, shifted so that it can be counted up. */
+    public long newSeries() {
+        return (node.ulids().next().low() * 0x9E3779B97F4A7C15L >>> 26) << 24;
+    }
 
-/** Returns a queue client of the node itself. */
-public QueueClient ownQueues(Executor callbacks) {
-return node.queues().apply(new ClientContext(Caller.NODE, Codecs.plain(), node.gate().withoutPayloadLimit(), callbacks));
-}
+    /** Returns a queue client of the node itself. */
+    public QueueClient ownQueues(Executor callbacks) {
+        return node.queues()
+                .apply(
+                        new ClientContext(
+                                Caller.NODE,
+                                Codecs.plain(),
+                                node.gate().withoutPayloadLimit(),
+                                callbacks));
+    }
 
-/** Returns the settings of a durable queue of this node alone, whose deliveries never time out. */
-public static QueueSpec ownQueue(String name, int depth) {
-return QueueSpec.builder(name).maxDepth(depth).maxRetries(Short.MAX_VALUE - 1).ackTimeout(Duration.ofDays(3650)).backoff(Duration.ZERO).delay(Duration.ZERO).timeToLive(Duration.ZERO).dedupe(Dedupe.OFF).deadLetter(true).durability(Durability.DISK).replicas(1).build();
-}
+    /**
+     * Returns the settings of a durable queue of this node alone, whose deliveries never time out.
+     */
+    public static QueueSpec ownQueue(String name, int depth) {
+        return QueueSpec.builder(name)
+                .maxDepth(depth)
+                .maxRetries(Short.MAX_VALUE - 1)
+                .ackTimeout(Duration.ofDays(3650))
+                .backoff(Duration.ZERO)
+                .delay(Duration.ZERO)
+                .timeToLive(Duration.ZERO)
+                .dedupe(Dedupe.OFF)
+                .deadLetter(true)
+                .durability(Durability.DISK)
+                .replicas(1)
+                .build();
+    }
 
-/** Returns any failure as a typed error. */
-public static MpregException typed(Throwable failure) {
-Throwable cause = Futures.unwrap(failure);
-return cause instanceof MpregException known ? known : MpregException.of(cause instanceof BinaryException ? ErrorCode.PROTOCOL : ErrorCode.INTERNAL, String.valueOf(cause.getMessage()), Map.of(), cause);
-}
+    /** Returns any failure as a typed error. */
+    public static MpregException typed(Throwable failure) {
+        Throwable cause = Futures.unwrap(failure);
+        return cause instanceof MpregException known
+                ? known
+                : MpregException.of(
+                        cause instanceof BinaryException ? ErrorCode.PROTOCOL : ErrorCode.INTERNAL,
+                        String.valueOf(cause.getMessage()),
+                        Map.of(),
+                        cause);
+    }
 }

@@ -1,151 +1,192 @@
 package io.mpreg.engine.federation.durable;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.engine.federation.core.DropCause;
+import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.relay.Relay;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.Deque;
-import io.mpreg.engine.federation.core.DropCause;
-import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.api.ErrorCode;
-import io.mpreg.engine.federation.core.FederationHost;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.mpreg.api.MpregException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import io.mpreg.engine.federation.protocol.Records;
-import io.mpreg.engine.federation.relay.Relay;
-import io.mpreg.api.Ulid;
+
 /**
- * The target's end of the streams from link queues. It delivers each message once and in order, and acknowledges it when its receivers and its key are stored. A gap or a refusal ends the stream.
+ * The target's end of the streams from link queues. It delivers each message once and in order, and
+ * acknowledges it when its receivers and its key are stored. A gap or a refusal ends the stream.
  *
  * <p><b>Threads.</b> Confined to the store loop, after the check for room.
  */
 public final class StreamReceiver {
 
-/** The distance within which a lower number is an earlier stream of the same run of a node. */
-private static final long SAME_RUN = 1 << 20;
+    /** The distance within which a lower number is an earlier stream of the same run of a node. */
+    private static final long SAME_RUN = 1 << 20;
 
-private record Open(Envelope envelope, CompletableFuture<?> outcome) {}
+    private record Open(Envelope envelope, CompletableFuture<?> outcome) {}
 
-private final FederationHost host;
-private final Relay relay;
-private final Function<Envelope, CompletionStage<?>> handler;
-private final ArrivedIds arrived;
-private final Map<String, Sender> senders = new HashMap<>();
-private final AtomicLong waitingBytes = new AtomicLong();
+    private final FederationHost host;
+    private final Relay relay;
+    private final Function<Envelope, CompletionStage<?>> handler;
+    private final ArrivedIds arrived;
+    private final Map<String, Sender> senders = new HashMap<>();
+    private final AtomicLong waitingBytes = new AtomicLong();
 
-/** Creates a receiver that passes each message to a handler, whose stage completes when the message is stored. */
-public StreamReceiver(FederationHost host, Relay relay, Function<Envelope, CompletionStage<?>> handler) {
-this.host = host;
-this.relay = relay;
-this.handler = handler;
-arrived = new ArrivedIds(host, relay);
-}
+    /**
+     * Creates a receiver that passes each message to a handler, whose stage completes when the
+     * message is stored.
+     */
+    public StreamReceiver(
+            FederationHost host, Relay relay, Function<Envelope, CompletionStage<?>> handler) {
+        this.host = host;
+        this.relay = relay;
+        this.handler = handler;
+        arrived = new ArrivedIds(host, relay);
+    }
 
-/** Takes a message from a link. */
-public void receive(Envelope envelope) {
-if (waitingBytes.get() > host.settings.bufferBytes()) {
-host.events.dropped(envelope, DropCause.OVERFLOW);
-envelope.refusal(DropCause.OVERFLOW.error(host.self, envelope)).ifPresent(relay::send);
-return;
-}
-waitingBytes.addAndGet(envelope.weight());
-host.storeLoop.execute(() -> {
-if (senders.size() > ArrivedIds.MAX_SENDERS) { senders.values().removeIf(sender -> sender.open.isEmpty()); }
-if (!senders.computeIfAbsent(envelope.source() + ' ' + envelope.reference().node(), Sender::new).take(envelope)) { waitingBytes.addAndGet(-envelope.weight()); }
-});
-}
+    /** Takes a message from a link. */
+    public void receive(Envelope envelope) {
+        if (waitingBytes.get() > host.settings.bufferBytes()) {
+            host.events.dropped(envelope, DropCause.OVERFLOW);
+            envelope.refusal(DropCause.OVERFLOW.error(host.self, envelope)).ifPresent(relay::send);
+            return;
+        }
+        waitingBytes.addAndGet(envelope.weight());
+        host.storeLoop.execute(
+                () -> {
+                    if (senders.size() > ArrivedIds.MAX_SENDERS) {
+                        senders.values().removeIf(sender -> sender.open.isEmpty());
+                    }
+                    if (!senders.computeIfAbsent(
+                                    envelope.source() + ' ' + envelope.reference().node(),
+                                    Sender::new)
+                            .take(envelope)) {
+                        waitingBytes.addAndGet(-envelope.weight());
+                    }
+                });
+    }
 
-/** The streams of one node. */
-private final class Sender {
-private final String name;
-private final Deque<Open> open = new ArrayDeque<>();
-private final Map<Ulid, CompletableFuture<?>> delivering = new HashMap<>();
-private final Runnable settleLater = host.storeLoop.coalescing(this::settle);
-private long stream = -1;
-private long next;
-private boolean ended;
-private boolean storing;
+    /** The streams of one node. */
+    private final class Sender {
+        private final String name;
+        private final Deque<Open> open = new ArrayDeque<>();
+        private final Map<Ulid, CompletableFuture<?>> delivering = new HashMap<>();
+        private final Runnable settleLater = host.storeLoop.coalescing(this::settle);
+        private long stream = -1;
+        private long next;
+        private boolean ended;
+        private boolean storing;
 
-/** The last stream with a refused message. No later message of it may be acknowledged. */
-private long refusedStream = -1;
+        /** The last stream with a refused message. No later message of it may be acknowledged. */
+        private long refusedStream = -1;
 
-Sender(String name) { this.name = name; }
+        Sender(String name) {
+            this.name = name;
+        }
 
-boolean take(Envelope envelope) {
-Envelope.Reference at = envelope.reference();
-if (at.number() < stream && stream - at.number() < SAME_RUN) { return false; }
-if (at.number() != stream) {
-stream = at.number();
-next = 0;
-ended = false;
-}
-if (ended) { return false; }
-if (at.sequence() < next) {
-host.events.dropped(envelope, DropCause.DUPLICATE);
-return false;
-}
-if (at.sequence() > next) {
-ended = true;
-envelope.refusal(MpregException.of(ErrorCode.UNAVAILABLE, "earlier messages of the stream are missing")).ifPresent(relay::send);
-return false;
-}
-next++;
-CompletableFuture<?> outcome = deliver(envelope);
-ended = outcome.isCompletedExceptionally();
-open.add(new Open(envelope, outcome));
-outcome.whenComplete((done, failure) -> settleLater.run());
-return true;
-}
+        boolean take(Envelope envelope) {
+            Envelope.Reference at = envelope.reference();
+            if (at.number() < stream && stream - at.number() < SAME_RUN) {
+                return false;
+            }
+            if (at.number() != stream) {
+                stream = at.number();
+                next = 0;
+                ended = false;
+            }
+            if (ended) {
+                return false;
+            }
+            if (at.sequence() < next) {
+                host.events.dropped(envelope, DropCause.DUPLICATE);
+                return false;
+            }
+            if (at.sequence() > next) {
+                ended = true;
+                envelope.refusal(
+                                MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "earlier messages of the stream are missing"))
+                        .ifPresent(relay::send);
+                return false;
+            }
+            next++;
+            CompletableFuture<?> outcome = deliver(envelope);
+            ended = outcome.isCompletedExceptionally();
+            open.add(new Open(envelope, outcome));
+            outcome.whenComplete((done, failure) -> settleLater.run());
+            return true;
+        }
 
-private CompletableFuture<?> deliver(Envelope envelope) {
-Ulid key = envelope.message().key();
-CompletableFuture<?> earlier = arrived.contains(name, key) ? CompletableFuture.completedFuture(key) : delivering.get(key);
-if (earlier != null) {
-host.events.dropped(envelope, DropCause.DUPLICATE);
-return earlier;
-}
-CompletableFuture<?> outcome = CompletableFuture.completedFuture(envelope).thenCompose(one -> handler.apply(one).thenApply(done -> key));
-delivering.put(key, outcome);
-return outcome;
-}
+        private CompletableFuture<?> deliver(Envelope envelope) {
+            Ulid key = envelope.message().key();
+            CompletableFuture<?> earlier =
+                    arrived.contains(name, key)
+                            ? CompletableFuture.completedFuture(key)
+                            : delivering.get(key);
+            if (earlier != null) {
+                host.events.dropped(envelope, DropCause.DUPLICATE);
+                return earlier;
+            }
+            CompletableFuture<?> outcome =
+                    CompletableFuture.completedFuture(envelope)
+                            .thenCompose(one -> handler.apply(one).thenApply(done -> key));
+            delivering.put(key, outcome);
+            return outcome;
+        }
 
-/* One write of keys is under way at a time, and covers all deliveries that ended meanwhile. */
-private void settle() {
-List<Ulid> keys = new ArrayList<>();
-Envelope last = null;
-while (!storing && !open.isEmpty() && open.element().outcome.isDone()) {
-Open first = open.remove();
-long number = first.envelope.reference().number();
-Ulid key = first.envelope.message().key();
-waitingBytes.addAndGet(-first.envelope.weight());
-delivering.remove(key, first.outcome);
-Throwable failure = first.outcome.handle((done, thrown) -> thrown).join();
-if (failure == null) {
-keys.add(key);
-last = number == refusedStream ? last : first.envelope;
-} else if (number != refusedStream) {
-refusedStream = number;
-ended |= number == stream;
-relay.refuse(first.envelope, FederationHost.typed(failure));
-}
-}
-if (!keys.isEmpty()) { acknowledge(keys, last); }
-}
+        /* One write of keys is under way at a time, and covers all deliveries that ended meanwhile. */
+        private void settle() {
+            List<Ulid> keys = new ArrayList<>();
+            Envelope last = null;
+            while (!storing && !open.isEmpty() && open.element().outcome.isDone()) {
+                Open first = open.remove();
+                long number = first.envelope.reference().number();
+                Ulid key = first.envelope.message().key();
+                waitingBytes.addAndGet(-first.envelope.weight());
+                delivering.remove(key, first.outcome);
+                Throwable failure = first.outcome.handle((done, thrown) -> thrown).join();
+                if (failure == null) {
+                    keys.add(key);
+                    last = number == refusedStream ? last : first.envelope;
+                } else if (number != refusedStream) {
+                    refusedStream = number;
+                    ended |= number == stream;
+                    relay.refuse(first.envelope, FederationHost.typed(failure));
+                }
+            }
+            if (!keys.isEmpty()) {
+                acknowledge(keys, last);
+            }
+        }
 
-private void acknowledge(List<Ulid> keys, @Nullable Envelope last) {
-storing = true;
-arrived.add(name, keys).whenCompleteAsync((stored, failure) -> {
-// The messages are delivered, so without their keys a prompt acknowledgement matters all the more.
-if (failure != null) { host.events.warn("the ids of arrived messages were not stored", FederationHost.typed(failure)); }
-if (last != null) { relay.send(last.answer(Envelope.Type.ACK, Records.EMPTY)); }
-storing = false;
-settle();
-}, host.storeLoop);
-}
-}
+        private void acknowledge(List<Ulid> keys, @Nullable Envelope last) {
+            storing = true;
+            arrived.add(name, keys)
+                    .whenCompleteAsync(
+                            (stored, failure) -> {
+                                // The messages are delivered, so without their keys a prompt
+                                // acknowledgement matters all the more.
+                                if (failure != null) {
+                                    host.events.warn(
+                                            "the ids of arrived messages were not stored",
+                                            FederationHost.typed(failure));
+                                }
+                                if (last != null) {
+                                    relay.send(last.answer(Envelope.Type.ACK, Records.EMPTY));
+                                }
+                                storing = false;
+                                settle();
+                            },
+                            host.storeLoop);
+        }
+    }
 }

@@ -1,188 +1,283 @@
 package io.mpreg.engine.federation.durable;
 
-import java.util.ArrayDeque;
-import io.mpreg.engine.federation.rule.ClusterDirectory;
-import java.util.concurrent.CompletionStage;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Registration;
+import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
-import java.util.Deque;
-import java.time.Duration;
-import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.api.ErrorCode;
-import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.api.federation.HopStrategy;
-import java.util.List;
-import io.mpreg.api.MpregException;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.mpreg.api.Payload;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.api.Registration;
+import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.engine.federation.relay.Relay;
+import io.mpreg.engine.federation.rule.ClusterDirectory;
+import io.mpreg.engine.monitor.Activity;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The consumer of one link queue. It sends the messages as a numbered stream. After a refusal, a timeout or a change of the path, it begins a new stream with the oldest unacknowledged message (go-back-N).
+ * The consumer of one link queue. It sends the messages as a numbered stream. After a refusal, a
+ * timeout or a change of the path, it begins a new stream with the oldest unacknowledged message
+ * (go-back-N).
  *
- * <p><b>Threads.</b> Confined to the store loop.
+ * <p><b>Threads.</b> Confined to the store loop, except {@link #activities}.
  */
 final class StreamSender {
 
-/** The limit of messages that were sent and could be sent again. */
-static final int WINDOW = 1024;
+    /** The limit of messages that were sent and could be sent again. */
+    static final int WINDOW = 1024;
 
-/** The bytes of held messages beyond which the prefetch shrinks. */
-private static final long MAX_BYTES = 8 << 20;
+    /** The bytes of held messages beyond which the prefetch shrinks. */
+    private static final long MAX_BYTES = 8 << 20;
 
-private static final int MAX_PATIENCE = 16;
-private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int MAX_PATIENCE = 16;
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
-/** The refusals that make a message a dead letter. All others are retried. */
-private static final Set<ErrorCode> PERMANENT = Set.of(ErrorCode.BAD_REQUEST, ErrorCode.FORBIDDEN, ErrorCode.NOT_FOUND, ErrorCode.PAYLOAD_TOO_LARGE, ErrorCode.CONVERSION, ErrorCode.PROTOCOL);
+    /** The refusals that make a message a dead letter. All others are retried. */
+    private static final Set<ErrorCode> PERMANENT =
+            Set.of(
+                    ErrorCode.BAD_REQUEST,
+                    ErrorCode.FORBIDDEN,
+                    ErrorCode.NOT_FOUND,
+                    ErrorCode.PAYLOAD_TOO_LARGE,
+                    ErrorCode.CONVERSION,
+                    ErrorCode.PROTOCOL);
 
-private final FederationHost host;
-private final String target;
-private final ClusterDirectory directory;
-private final Relay relay;
-private final Quorums quorums;
-private final Runnable onDeleted;
-private final QueueClient queues;
-private final Deque<Delivery<Payload>> unsent = new ArrayDeque<>();
-private final Deque<Delivery<Payload>> sent = new ArrayDeque<>();
+    private final FederationHost host;
+    private final String target;
+    private final ClusterDirectory directory;
+    private final Relay relay;
+    private final Quorums quorums;
+    private final Runnable onDeleted;
+    private final QueueClient queues;
+    private final Deque<Delivery<Payload>> unsent = new ArrayDeque<>();
+    private final Deque<Delivery<Payload>> sent = new LinkedBlockingDeque<>();
 
-private @Nullable Registration consumer;
-private int prefetch = WINDOW;
-private long heldBytes;
-private List<String> path = List.of();
-private HopStrategy strategy = HopStrategy.SHORTEST_PATH;
-private long stream;
+    private @Nullable Registration consumer;
+    private int prefetch = WINDOW;
+    private long heldBytes;
+    private List<String> path = List.of();
+    private HopStrategy strategy = HopStrategy.SHORTEST_PATH;
+    private long stream;
 
-/** The acknowledged messages of this stream. The window grows with them (slow start). */
-private long acknowledged;
+    /** The acknowledged messages of this stream. The window grows with them (slow start). */
+    private long acknowledged;
 
-/** The acknowledgements that are not on disk yet. */
-private int settling;
+    /** The acknowledgements that are not on disk yet. */
+    private int settling;
 
-private long progressAt;
-private int patience = 1;
-private boolean paused;
+    private long progressAt;
+    private int patience = 1;
+    private boolean paused;
 
-StreamSender(FederationHost host, String target, ClusterDirectory directory, Relay relay, Quorums quorums, Runnable onDeleted) {
-this.host = host;
-this.target = target;
-this.directory = directory;
-this.relay = relay;
-this.quorums = quorums;
-this.onDeleted = onDeleted;
-queues = host.ownQueues(host.storeLoop);
-stream = host.newSeries();
-}
+    StreamSender(
+            FederationHost host,
+            String target,
+            ClusterDirectory directory,
+            Relay relay,
+            Quorums quorums,
+            Runnable onDeleted) {
+        this.host = host;
+        this.target = target;
+        this.directory = directory;
+        this.relay = relay;
+        this.quorums = quorums;
+        this.onDeleted = onDeleted;
+        queues = host.ownQueues(host.storeLoop);
+        stream = host.newSeries();
+    }
 
-void heartbeat() {
-if (consumer == null) { consume(prefetch); }
-else if (prefetch < WINDOW && heldBytes < MAX_BYTES / 8) { consume(WINDOW); }
-else if (!sent.isEmpty() && host.elapsed(progressAt, host.timeout().multipliedBy(patience))) {
-patience = Math.min(MAX_PATIENCE, 2 * patience);
-rewind();
-send();
-}
-}
+    void heartbeat() {
+        if (consumer == null) {
+            consume(prefetch);
+        } else if (prefetch < WINDOW && heldBytes < MAX_BYTES / 8) {
+            consume(WINDOW);
+        } else if (!sent.isEmpty()
+                && host.elapsed(progressAt, host.timeout().multipliedBy(patience))) {
+            patience = Math.min(MAX_PATIENCE, 2 * patience);
+            rewind();
+            send();
+        }
+    }
 
-/* Closing a consumer returns its deliveries to their places in the queue. */
-private void consume(int deliveries) {
-if (consumer != null) { consumer.close(); }
-forget();
-prefetch = deliveries;
-try {
-var opened = queues.<Payload>consume(ConsumerSpec.of(LinkQueues.PREFIX + target).prefetch(deliveries), Payload.class, this::take);
-consumer = opened;
-opened.ended().whenCompleteAsync((done, failure) -> { if (failure != null) { ended(FederationHost.typed(failure)); } }, host.storeLoop);
-} catch (MpregException e) { ended(e); }
-}
+    /* Released deliveries return to their places in the queue. */
+    private void consume(int deliveries) {
+        if (consumer != null) {
+            consumer.close();
+        }
+        forget();
+        prefetch = deliveries;
+        try {
+            var opened =
+                    queues.<Payload>consume(
+                            ConsumerSpec.of(LinkQueues.PREFIX + target).prefetch(deliveries),
+                            Payload.class,
+                            this::take);
+            consumer = opened;
+            opened.ended()
+                    .whenCompleteAsync(
+                            (done, failure) -> {
+                                if (failure != null) {
+                                    ended(FederationHost.typed(failure));
+                                }
+                            },
+                            host.storeLoop);
+        } catch (MpregException e) {
+            ended(e);
+        }
+    }
 
-private void ended(MpregException reason) {
-forget();
-if (reason.code() == ErrorCode.NOT_FOUND) { onDeleted.run(); }
-}
+    private void ended(MpregException reason) {
+        forget();
+        if (reason.code() == ErrorCode.NOT_FOUND) {
+            onDeleted.run();
+        }
+    }
 
-private void forget() {
-rewind();
-unsent.clear();
-host.memory.release(heldBytes);
-heldBytes = 0;
-consumer = null;
-}
+    private void forget() {
+        rewind();
+        unsent.forEach(delivery -> delivery.nack(Refusal.release()));
+        unsent.clear();
+        host.memory.release(heldBytes);
+        heldBytes = 0;
+        consumer = null;
+    }
 
-private void take(Delivery<Payload> delivery) {
-unsent.add(delivery);
-heldBytes += delivery.payload().size();
-host.memory.add(delivery.payload().size());
-int held = sent.size() + unsent.size();
-if (heldBytes > MAX_BYTES && prefetch > 1) { consume(Math.max(1, held / 2)); } else { send(); }
-}
+    private void take(Delivery<Payload> delivery) {
+        unsent.add(delivery);
+        heldBytes += delivery.payload().size();
+        host.memory.add(delivery.payload().size());
+        int held = sent.size() + unsent.size();
+        if (heldBytes > MAX_BYTES && prefetch > 1) {
+            consume(Math.max(1, held / 2));
+        } else {
+            send();
+        }
+    }
 
-/** Sends as many messages as the window allows. */
-void send() {
-List<String> now = directory.table().cluster(target).path();
-if (!now.equals(path)) {
-path = now;
-patience = 1;
-rewind();
-}
-while (!paused && !path.isEmpty() && !unsent.isEmpty() && sent.size() <= acknowledged && sent.size() + settling < WINDOW) {
-Delivery<Payload> next = unsent.remove();
-if (sent.isEmpty()) {
-// Messages in flight share one route, which keeps their order.
-strategy = HopStrategy.valueOf(next.headers().get(LinkQueues.STRATEGY).orElseThrow());
-progressAt = host.clock.nanos();
-}
-byte[] body = next.payload().bytes();
-relay.send(new Envelope(Envelope.Type.STORED, List.of(host.self, target), new Envelope.Reference(host.node.info().node(), stream, acknowledged + sent.size()), Math.max(0, host.clock.millis() - next.timestamp().toEpochMilli()), next.headers().get(LinkQueues.SHARED).isPresent(), body, FederationMessage.of(body)), strategy);
-sent.add(next);
-}
-}
+    /** Sends as many messages as the window allows. */
+    void send() {
+        List<String> now = directory.table().cluster(target).path();
+        if (!now.equals(path)) {
+            path = now;
+            patience = 1;
+            rewind();
+        }
+        while (!paused
+                && !path.isEmpty()
+                && !unsent.isEmpty()
+                && sent.size() <= acknowledged
+                && sent.size() + settling < WINDOW) {
+            Delivery<Payload> next = unsent.remove();
+            if (sent.isEmpty()) {
+                // Messages in flight share one route, which keeps their order.
+                strategy =
+                        HopStrategy.valueOf(next.headers().get(LinkQueues.STRATEGY).orElseThrow());
+                progressAt = host.clock.nanos();
+            }
+            byte[] body = next.payload().bytes();
+            relay.send(
+                    new Envelope(
+                            Envelope.Type.STORED,
+                            List.of(host.self, target),
+                            new Envelope.Reference(
+                                    host.node.info().node(), stream, acknowledged + sent.size()),
+                            Math.max(0, host.clock.millis() - next.timestamp().toEpochMilli()),
+                            next.headers().get(LinkQueues.SHARED).isPresent(),
+                            body,
+                            FederationMessage.of(body)),
+                    strategy);
+            sent.add(next);
+        }
+    }
 
-void acknowledged(Envelope.Reference upTo) {
-if (upTo.number() != stream) { return; }
-progressAt = host.clock.nanos();
-patience = 1;
-while (!sent.isEmpty() && acknowledged <= upTo.sequence()) {
-acknowledged++;
-Delivery<Payload> done = sent.remove();
-settle(done, done.ack());
-quorums.acknowledged(done.messageId(), target);
-}
-send();
-}
+    void acknowledged(Envelope.Reference upTo) {
+        if (upTo.number() != stream) {
+            return;
+        }
+        progressAt = host.clock.nanos();
+        patience = 1;
+        while (!sent.isEmpty() && acknowledged <= upTo.sequence()) {
+            acknowledged++;
+            Delivery<Payload> done = sent.remove();
+            settle(done, done.ack());
+            quorums.acknowledged(done.messageId(), target);
+        }
+        send();
+    }
 
-void refused(Envelope.Reference at, MpregException error) {
-if (at.number() != stream || at.sequence() < acknowledged) { return; }
-Optional<Delivery<Payload>> refused = sent.stream().skip(at.sequence() - acknowledged).findFirst();
-rewind();
-if (refused.isPresent() && PERMANENT.contains(error.code())) {
-Delivery<Payload> dead = refused.get();
-unsent.remove(dead);
-host.events.warn("queue '" + dead.queue() + "' has a new dead letter", error);
-settle(dead, dead.nack(Refusal.deadLetter(error.code().id() + ": " + error.getMessage())));
-send();
-} else {
-if (error.code() != ErrorCode.UNAVAILABLE) { host.events.warn("the messages for cluster '" + target + "' wait", error); }
-paused = true;
-host.storeLoop.after(PAUSE, () -> { paused = false; send(); });
-}
-}
+    void refused(Envelope.Reference at, MpregException error) {
+        if (at.number() != stream || at.sequence() < acknowledged) {
+            return;
+        }
+        Optional<Delivery<Payload>> refused =
+                sent.stream().skip(at.sequence() - acknowledged).findFirst();
+        rewind();
+        if (refused.isPresent() && PERMANENT.contains(error.code())) {
+            Delivery<Payload> dead = refused.get();
+            unsent.remove(dead);
+            host.events.warn("queue '" + dead.queue() + "' has a new dead letter", error);
+            settle(
+                    dead,
+                    dead.nack(Refusal.deadLetter(error.code().id() + ": " + error.getMessage())));
+            send();
+        } else {
+            if (error.code() != ErrorCode.UNAVAILABLE) {
+                host.events.warn("the messages for cluster '" + target + "' wait", error);
+            }
+            paused = true;
+            host.storeLoop.after(
+                    PAUSE,
+                    () -> {
+                        paused = false;
+                        send();
+                    });
+        }
+    }
 
-private void settle(Delivery<Payload> delivery, CompletionStage<Boolean> stored) {
-heldBytes -= delivery.payload().size();
-host.memory.release(delivery.payload().size());
-settling++;
-stored.whenCompleteAsync((done, failure) -> { settling--; send(); }, host.storeLoop);
-}
+    private void settle(Delivery<Payload> delivery, CompletionStage<Boolean> stored) {
+        heldBytes -= delivery.payload().size();
+        host.memory.release(delivery.payload().size());
+        settling++;
+        stored.whenCompleteAsync(
+                (done, failure) -> {
+                    settling--;
+                    send();
+                },
+                host.storeLoop);
+    }
 
-private void rewind() {
-while (!sent.isEmpty()) { unsent.addFirst(sent.removeLast()); }
-stream++;
-acknowledged = 0;
-}
+    void activities(Consumer<Activity> sink) {
+        sent.forEach(
+                one ->
+                        sink.accept(
+                                new Activity(
+                                        one.messageId(),
+                                        one.headers()
+                                                .correlationId()
+                                                .orElseGet(one.messageId()::toString),
+                                        "transfer",
+                                        target,
+                                        one.timestamp().toEpochMilli(),
+                                        "")));
+    }
+
+    private void rewind() {
+        while (!sent.isEmpty()) {
+            unsent.addFirst(sent.removeLast());
+        }
+        stream++;
+        acknowledged = 0;
+    }
 }

@@ -283,6 +283,11 @@ public final class ClusterGraph {
         return finder().reachable();
     }
 
+    /** Returns both directions of each link. */
+    public List<FederationPlan.Edge> edges() {
+        return finder().edges();
+    }
+
     /** Returns a planner for the present graph and rules. */
     public synchronized RulePlanner planner() {
         Map<String, List<RuleOutline>> all = new TreeMap<>();

@@ -1,134 +1,175 @@
 package io.mpreg.engine.federation.link;
 
+import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.spi.LinkListener;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.mpreg.wire.bin.BinaryWriter;
-import java.util.function.Consumer;
 import java.util.Deque;
-import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.spi.LinkListener;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.mpreg.engine.federation.protocol.Records;
-/** The records that wait for one connection. It gathers them into frames: control first, then calls and signals, then messages, as far as the credit reaches. */
+
+/**
+ * The records that wait for one connection. It gathers them into frames: control first, then calls
+ * and signals in turn with messages, as far as the credit reaches.
+ */
 final class LinkOutput {
 
-/** The size of a part, and the size at which a frame takes no further record. */
-private static final int CHUNK = LinkListener.MAX_FRAME / 2 - 64;
+    /** The size of a part, and the size at which a frame takes no further record. */
+    private static final int CHUNK = LinkListener.MAX_FRAME / 2 - 64;
 
-private final FederationHost host;
-private final BinaryWriter frame = new BinaryWriter();
-private final Buffer urgent = new Buffer();
-private final Buffer bulk = new Buffer();
-private final Deque<byte[]> paths = new ArrayDeque<>();
-private final RecentBodies recent = new RecentBodies();
-private BinaryWriter record = new BinaryWriter();
-private byte[] longRecord = Records.EMPTY;
-private int longOffset;
-private long credit = LinkFrames.WINDOW;
-private boolean bulkTurn;
+    private final FederationHost host;
+    private final BinaryWriter frame = new BinaryWriter();
+    private final Buffer urgent = new Buffer();
+    private final Buffer bulk = new Buffer();
+    private final Deque<byte[]> paths = new ArrayDeque<>();
+    private final RecentBodies recent = new RecentBodies();
+    private BinaryWriter record = new BinaryWriter();
+    private byte[] longRecord = Records.EMPTY;
+    private int longOffset;
+    private long credit = LinkFrames.WINDOW;
+    private boolean bulkTurn;
 
-LinkOutput(FederationHost host) { this.host = host; }
+    LinkOutput(FederationHost host) {
+        this.host = host;
+    }
 
-/** Adds a short record that needs no credit. A peer that does not read loses it. */
-void control(int type, Consumer<BinaryWriter> fields) {
-if (frame.size() < CHUNK) {
-fields.accept(frame.begin(type));
-frame.end();
-}
-}
+    /** Adds a short record that needs no credit. A peer that does not read loses it. */
+    void control(int type, Consumer<BinaryWriter> fields) {
+        if (frame.size() < CHUNK) {
+            fields.accept(frame.begin(type));
+            frame.end();
+        }
+    }
 
-void paths(byte[] update) { paths.add(update); }
+    void paths(byte[] update) {
+        paths.add(update);
+    }
 
-/** Adds an envelope; returns false if there is no room. */
-boolean offer(Envelope envelope) { return (envelope.type().isBulk() ? bulk : urgent).offer(envelope); }
+    /** Adds an envelope; returns false if there is no room. */
+    boolean offer(Envelope envelope) {
+        return (envelope.type().isBulk() ? bulk : urgent).offer(envelope);
+    }
 
-void grant(long bytes) { credit += Math.min(bytes, LinkFrames.WINDOW - credit); }
+    void grant(long bytes) {
+        credit += Math.min(bytes, LinkFrames.WINDOW - credit);
+    }
 
-boolean hasCredit() { return credit > 0; }
+    boolean hasCredit() {
+        return credit > 0;
+    }
 
-/** Returns the used share of the buffer for messages. */
-double utilisation() { return Math.min(1, (double) bulk.bytes / host.settings.bufferBytes()); }
+    /** Returns the used share of the buffer for messages. */
+    double utilisation() {
+        return Math.min(1, (double) bulk.bytes / host.settings.bufferBytes());
+    }
 
-/** Returns the next frame; null if nothing can be sent. */
-byte @Nullable [] next(LinkMeter meter) {
-while (hasCredit() && frame.size() < CHUNK && (longRecord.length > 0 || encodeNext(meter))) {
-if (longRecord.length > 0) { appendPart(); }
-}
-if (frame.isEmpty()) { return null; }
-byte[] bytes = frame.toBytes();
-frame.clear();
-credit -= bytes.length;
-return bytes;
-}
+    /** Returns the next frame; null if nothing can be sent. */
+    byte @Nullable [] next(LinkMeter meter) {
+        if (hasCredit() && !(urgent.waiting.isEmpty() && bulk.waiting.isEmpty())) {
+            control(LinkFrames.CLOCK, out -> out.number(host.node.monitor().clock().next()));
+        }
+        while (hasCredit()
+                && frame.size() < CHUNK
+                && (longRecord.length > 0 || encodeNext(meter))) {
+            if (longRecord.length > 0) {
+                appendPart();
+            }
+        }
+        if (frame.isEmpty()) {
+            return null;
+        }
+        byte[] bytes = frame.toBytes();
+        frame.clear();
+        credit -= bytes.length;
+        return bytes;
+    }
 
-private boolean encodeNext(LinkMeter meter) {
-record.clear();
-if (!paths.isEmpty()) {
-record.begin(LinkFrames.PATHS).rest(paths.remove()).end();
-} else if (urgent.waiting.isEmpty() && bulk.waiting.isEmpty()) {
-return false;
-} else {
-bulkTurn = urgent.waiting.isEmpty() || (!bulkTurn && !bulk.waiting.isEmpty());
-encode((bulkTurn ? bulk : urgent).remove(), meter);
-}
-if (record.size() > CHUNK) {
-longRecord = record.toBytes();
-longOffset = 0;
-record = new BinaryWriter();
-} else {
-frame.bytes(record.array(), 1, record.size());
-}
-return true;
-}
+    private boolean encodeNext(LinkMeter meter) {
+        record.clear();
+        if (!paths.isEmpty()) {
+            record.begin(LinkFrames.PATHS).rest(paths.remove()).end();
+        } else if (urgent.waiting.isEmpty() && bulk.waiting.isEmpty()) {
+            return false;
+        } else {
+            bulkTurn = urgent.waiting.isEmpty() || (!bulkTurn && !bulk.waiting.isEmpty());
+            encode((bulkTurn ? bulk : urgent).remove(), meter);
+        }
+        if (record.size() > CHUNK) {
+            longRecord = record.toBytes();
+            longOffset = 0;
+            record = new BinaryWriter();
+        } else {
+            frame.bytes(record.array(), 1, record.size());
+        }
+        return true;
+    }
 
-private void encode(Envelope envelope, LinkMeter meter) {
-if (envelope.shared() && Arrays.equals(recent.find(envelope.message().id()), envelope.body())) {
-envelope.writeHead(record.begin(LinkFrames.REPEAT)).ulid(envelope.message().id()).end();
-return;
-}
-envelope.writeHead(record.begin(LinkFrames.ENVELOPE)).number(envelope.body().length).rest(envelope.body()).end();
-if (envelope.shared()) { recent.add(envelope); }
-if (envelope.type().hasMessage()) { meter.forwarded.increment(); }
-}
+    private void encode(Envelope envelope, LinkMeter meter) {
+        if (envelope.shared()
+                && Arrays.equals(recent.find(envelope.message().id()), envelope.body())) {
+            envelope.writeHead(record.begin(LinkFrames.REPEAT)).ulid(envelope.message().id()).end();
+            return;
+        }
+        envelope.writeHead(record.begin(LinkFrames.ENVELOPE))
+                .number(envelope.body().length)
+                .rest(envelope.body())
+                .end();
+        if (envelope.shared()) {
+            recent.add(envelope);
+        }
+        if (envelope.type().hasMessage()) {
+            meter.forwarded.increment();
+        }
+    }
 
-private void appendPart() {
-int end = Math.min(longRecord.length, longOffset + CHUNK);
-boolean last = end == longRecord.length;
-frame.begin(last ? LinkFrames.LAST_PART : LinkFrames.PART).bytes(longRecord, longOffset, end).end();
-longOffset = end;
-longRecord = last ? Records.EMPTY : longRecord;
-}
+    private void appendPart() {
+        int end = Math.min(longRecord.length, longOffset + CHUNK);
+        boolean last = end == longRecord.length;
+        frame.begin(last ? LinkFrames.LAST_PART : LinkFrames.PART)
+                .bytes(longRecord, longOffset, end)
+                .end();
+        longOffset = end;
+        longRecord = last ? Records.EMPTY : longRecord;
+    }
 
-/** Removes and returns the waiting envelopes. */
-List<Envelope> drain() {
-List<Envelope> unsent = new ArrayList<>();
-for (Buffer buffer : List.of(urgent, bulk)) {
-while (!buffer.waiting.isEmpty()) { unsent.add(buffer.remove()); }
-}
-return unsent;
-}
+    /** Removes and returns the waiting envelopes. */
+    List<Envelope> drain() {
+        List<Envelope> unsent = new ArrayList<>();
+        for (Buffer buffer : List.of(urgent, bulk)) {
+            while (!buffer.waiting.isEmpty()) {
+                unsent.add(buffer.remove());
+            }
+        }
+        return unsent;
+    }
 
-private final class Buffer {
-private final Deque<Envelope> waiting = new ArrayDeque<>();
-private long bytes;
+    private final class Buffer {
+        private final Deque<Envelope> waiting = new ArrayDeque<>();
+        private long bytes;
 
-/* An empty buffer always takes one: acknowledgements must pass to end a shortage of memory. */
-boolean offer(Envelope envelope) {
-long weight = envelope.weight();
-if (waiting.isEmpty()) { host.memory.add(weight); }
-else if (bytes + weight > host.settings.bufferBytes() || !host.memory.reserve(weight)) { return false; }
-bytes += weight;
-return waiting.add(envelope);
-}
+        /* An empty buffer always takes one: acknowledgements must pass to end a shortage of memory. */
+        boolean offer(Envelope envelope) {
+            long weight = envelope.weight();
+            if (waiting.isEmpty()) {
+                host.memory.add(weight);
+            } else if (bytes + weight > host.settings.bufferBytes()
+                    || !host.memory.reserve(weight)) {
+                return false;
+            }
+            bytes += weight;
+            return waiting.add(envelope);
+        }
 
-Envelope remove() {
-Envelope first = waiting.remove();
-bytes -= first.weight();
-host.memory.release(first.weight());
-return first;
-}
-}
+        Envelope remove() {
+            Envelope first = waiting.remove();
+            bytes -= first.weight();
+            host.memory.release(first.weight());
+            return first;
+        }
+    }
 }

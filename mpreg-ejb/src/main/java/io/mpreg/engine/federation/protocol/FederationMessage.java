@@ -1,64 +1,108 @@
 package io.mpreg.engine.federation.protocol;
 
-import io.mpreg.wire.bin.Arguments;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
-import java.util.List;
-import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.federation.FederationKind;
+import io.mpreg.wire.bin.Arguments;
+import io.mpreg.wire.bin.BinaryException;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.List;
+
 /**
  * The one message that all four systems send to other clusters.
  *
  * @param name the topic, function, queue or region, as the target calls it
  * @param lifeMs the time to live; 0 for no limit
  * @param passed the clusters that it had passed before a rule of the sender forwarded it
- * @param covered the clusters for which rules have decided already, so that nobody forwards it there
+ * @param covered the clusters for which rules have decided already, so that nobody forwards it
+ *     there
  * @param options the further fields of the operation
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-public record FederationMessage(Ulid id, Operation operation, String name, Guarantee guarantee, Priority priority, long lifeMs, List<String> passed, List<String> covered, Headers headers, Payload payload, byte[] options) {
+public record FederationMessage(
+        Ulid id,
+        Operation operation,
+        String name,
+        Guarantee guarantee,
+        Priority priority,
+        long lifeMs,
+        List<String> passed,
+        List<String> covered,
+        Headers headers,
+        Payload payload,
+        byte[] options) {
 
-/** The requests to the target's systems. Their order is part of the protocol. */
-public enum Operation {
-PUBLISH(FederationKind.PUBSUB, MpregSystem.PUBSUB), CALL(FederationKind.RPC, MpregSystem.RPC), SEND(FederationKind.QUEUE, MpregSystem.QUEUE), SEND_VIA(FederationKind.QUEUE, MpregSystem.QUEUE), INVALIDATE(FederationKind.CACHE, MpregSystem.CACHE);
+    /** The requests to the target's systems. Their order is part of the protocol. */
+    public enum Operation {
+        PUBLISH(FederationKind.PUBSUB),
+        CALL(FederationKind.RPC),
+        SEND(FederationKind.QUEUE),
+        SEND_VIA(FederationKind.QUEUE),
+        CHANGE(FederationKind.CACHE);
 
-private final FederationKind kind;
-private final MpregSystem system;
+        private final FederationKind kind;
 
-Operation(FederationKind kind, MpregSystem system) { this.kind = kind; this.system = system; }
+        Operation(FederationKind kind) {
+            this.kind = kind;
+        }
 
-public FederationKind kind() { return kind; }
+        public FederationKind kind() {
+            return kind;
+        }
+    }
 
-public MpregSystem system() { return system; }
-}
+    private static final int MAX_NAME_LENGTH = 2_048;
 
-/** Returns the id of its timeline. */
-public Object correlation() {
-String given = headers.values().get(Headers.CORRELATION_ID);
-return given == null ? id : given;
-}
+    /** Returns the id of its timeline. */
+    public Object correlation() {
+        String given = headers.values().get(Headers.CORRELATION_ID);
+        return given == null || given.length() > MAX_NAME_LENGTH ? id : given;
+    }
 
-/** Returns the key for deduplication. One id may be sent to several names. */
-public Ulid key() { return new Ulid(id.high() ^ name.hashCode(), id.low() ^ ((long) operation.name().hashCode() << Integer.SIZE)); }
+    /** Returns the key for deduplication. One id may be sent to several names. */
+    public Ulid key() {
+        return new Ulid(
+                id.high() ^ name.hashCode(),
+                id.low() ^ ((long) operation.name().hashCode() << Integer.SIZE));
+    }
 
-public byte[] toBytes() {
-return Records.write(out -> {
-Records.constant(out.ulid(id), operation);
-Records.constant(out.text(name), guarantee);
-Records.constant(out, priority);
-Records.texts(out.number(lifeMs), passed);
-Records.texts(out, covered);
-Arguments.value(out.headers(headers), payload);
-out.number(options.length).rest(options);
-});
-}
+    public byte[] toBytes() {
+        return Records.write(
+                out -> {
+                    Records.constant(out.ulid(id), operation);
+                    Records.constant(out.text(name), guarantee);
+                    Records.constant(out, priority);
+                    Records.texts(out.number(lifeMs), passed);
+                    Records.texts(out, covered);
+                    Arguments.value(out.headers(headers), payload);
+                    out.number(options.length).rest(options);
+                });
+    }
 
-public static FederationMessage of(byte[] bytes) {
-BinaryReader in = Records.read(bytes);
-return new FederationMessage(in.ulid(), Records.constant(in, Operation.values()), in.text(), Records.constant(in, Guarantee.values()), Records.constant(in, Priority.values()), in.number(), Records.list(in, Records::id), Records.list(in, Records::id), in.headers(), Arguments.value(in), in.bytes(in.number()));
-}
+    public static FederationMessage of(byte[] bytes) {
+        BinaryReader in = Records.read(bytes);
+        return new FederationMessage(
+                in.ulid(),
+                Records.constant(in, Operation.values()),
+                name(in),
+                Records.constant(in, Guarantee.values()),
+                Records.constant(in, Priority.values()),
+                in.number(),
+                Records.list(in, Records::id),
+                Records.list(in, Records::id),
+                in.headers(),
+                Arguments.value(in),
+                in.bytes(in.number()));
+    }
+
+    private static String name(BinaryReader in) {
+        String name = in.text();
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw new BinaryException("a name has " + name.length() + " characters");
+        }
+        return name;
+    }
 }

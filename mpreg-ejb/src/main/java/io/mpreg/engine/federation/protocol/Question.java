@@ -1,30 +1,47 @@
 package io.mpreg.engine.federation.protocol;
 
 import io.mpreg.api.federation.FederationKind;
-import java.util.List;
 import io.mpreg.engine.topic.TopicPattern;
+import java.util.List;
+
 /** The names that one cluster's rules would send to another. The answer is an {@link Offer}. */
 public record Question(List<Item> items) {
 
-/**
- * The names of one rule, as the target calls them.
- *
- * @param targets all targets of the rule; empty for all clusters
- */
-public record Item(FederationKind kind, TopicPattern pattern, List<String> targets) {}
+    /**
+     * The names of one rule, as the target calls them.
+     *
+     * @param targets all targets of the rule; empty for all clusters
+     */
+    public record Item(FederationKind kind, TopicPattern pattern, List<String> targets) {}
 
-public List<TopicPattern> patterns(FederationKind kind) { return items.stream().filter(item -> item.kind == kind).map(Item::pattern).toList(); }
+    public List<TopicPattern> patterns(FederationKind kind) {
+        return items.stream().filter(item -> item.kind == kind).map(Item::pattern).toList();
+    }
 
-public byte[] toBytes() {
-return Records.write(out -> Records.list(out, items, item -> {
-Records.constant(out, item.kind);
-Records.texts(out.text(item.pattern.value()), item.targets);
-}));
-}
+    public byte[] toBytes() {
+        return Records.write(
+                out ->
+                        Records.list(
+                                out,
+                                items,
+                                item -> {
+                                    Records.constant(out, item.kind);
+                                    Records.texts(out.text(item.pattern.value()), item.targets);
+                                }));
+    }
 
-public long digest() { return Records.digest(toBytes()); }
+    public long digest() {
+        return Records.digest(toBytes());
+    }
 
-public static Question of(byte[] bytes) {
-return new Question(Records.list(Records.read(bytes), in -> new Item(Records.constant(in, FederationKind.values()), TopicPattern.of(in.text()), Records.list(in, Records::id))));
-}
+    public static Question of(byte[] bytes) {
+        return new Question(
+                Records.list(
+                        Records.read(bytes),
+                        in ->
+                                new Item(
+                                        Records.constant(in, FederationKind.values()),
+                                        TopicPattern.of(in.text()),
+                                        Records.list(in, Records::id))));
+    }
 }

@@ -1,8 +1,9 @@
 package io.mpreg.engine.federation.protocol;
 
+import io.mpreg.engine.route.Reach;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.List;
-import io.mpreg.engine.route.Reach;
+
 /**
  * Another cluster as the active gateway describes it to its own nodes.
  *
@@ -10,31 +11,48 @@ import io.mpreg.engine.route.Reach;
  * @param reliability the share of messages that arrive on that path
  * @param offer its last offer
  */
-public record RemoteCluster(String name, List<String> path, double latencyMs, double reliability, Offer offer) {
+public record RemoteCluster(
+        String name, List<String> path, double latencyMs, double reliability, Offer offer) {
 
-public static RemoteCluster unknown(String name) { return new RemoteCluster(name, List.of(), 0, 1, Offer.NONE); }
+    public static RemoteCluster unknown(String name) {
+        return new RemoteCluster(name, List.of(), 0, 1, Offer.NONE);
+    }
 
-public boolean isReachable() { return !path.isEmpty(); }
+    public boolean isReachable() {
+        return !path.isEmpty();
+    }
 
-public RemoteCluster lost() { return new RemoteCluster(name, List.of(), latencyMs, reliability, offer.outdated()); }
+    public RemoteCluster lost() {
+        return new RemoteCluster(name, List.of(), latencyMs, reliability, offer.outdated());
+    }
 
-public RemoteCluster with(Offer newer) { return new RemoteCluster(name, path, latencyMs, reliability, newer); }
+    public RemoteCluster with(Offer newer) {
+        return new RemoteCluster(name, path, latencyMs, reliability, newer);
+    }
 
-/** Returns its location for the router's policies. Each link costs 1. */
-public Reach reach() {
-List<String> way = isReachable() ? path : List.of(name);
-return new Reach("", name, List.of(), way, latencyMs, way.size(), reliability);
-}
+    /** Returns its location for the router's policies. Each link costs 1. */
+    public Reach reach() {
+        List<String> way = isReachable() ? path : List.of(name);
+        return new Reach("", name, List.of(), way, latencyMs, way.size(), reliability);
+    }
 
-public byte[] toBytes() {
-return Records.write(out -> {
-Records.texts(out.text(name), path);
-offer.write(out.number(Double.doubleToLongBits(Math.abs(latencyMs))).number(Double.doubleToLongBits(Math.abs(reliability))));
-});
-}
+    public byte[] toBytes() {
+        return Records.write(
+                out -> {
+                    Records.texts(out.text(name), path);
+                    offer.write(
+                            out.number(Double.doubleToLongBits(Math.abs(latencyMs)))
+                                    .number(Double.doubleToLongBits(Math.abs(reliability))));
+                });
+    }
 
-public static RemoteCluster of(byte[] bytes) {
-BinaryReader in = Records.read(bytes);
-return new RemoteCluster(in.text(), Records.list(in, Records::id), Double.longBitsToDouble(in.number()), Double.longBitsToDouble(in.number()), Offer.read(in));
-}
+    public static RemoteCluster of(byte[] bytes) {
+        BinaryReader in = Records.read(bytes);
+        return new RemoteCluster(
+                in.text(),
+                Records.list(in, Records::id),
+                Double.longBitsToDouble(in.number()),
+                Double.longBitsToDouble(in.number()),
+                Offer.read(in));
+    }
 }

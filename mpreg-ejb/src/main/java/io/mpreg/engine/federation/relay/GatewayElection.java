@@ -1,73 +1,132 @@
 package io.mpreg.engine.federation.relay;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.federation.rule.ClusterDirectory;
-import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.spi.LinkDialler;
-import java.util.List;
 import io.mpreg.engine.cluster.spi.Member;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
+import io.mpreg.engine.federation.rule.ClusterDirectory;
+import io.mpreg.engine.federation.spi.LinkDialler;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The choice of the active gateway: the first member of the view that has stood for it. The other nodes follow its description of the clusters.
+ * The choice of the active gateway: the first member of the view that has stood for it. The other
+ * nodes follow its description of the clusters.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; the choice is made on the link loop.
  */
 final class GatewayElection {
 
-private final FederationHost host;
-private final ClusterDirectory directory;
-private final Gateway gateway;
-private final Member self;
-private volatile @Nullable LinkDialler dialler;
-private volatile @Nullable Member active;
+    private final FederationHost host;
+    private final ClusterDirectory directory;
+    private final Gateway gateway;
+    private final Member self;
+    private volatile @Nullable LinkDialler dialler;
+    private volatile @Nullable Member active;
 
-GatewayElection(FederationHost host, ClusterDirectory directory, Gateway gateway) {
-this.host = host;
-this.directory = directory;
-this.gateway = gateway;
-self = host.node.cluster().map(Cluster::self).orElseGet(() -> new Member(host.node.info().node(), 0));
-host.node.cluster().ifPresent(cluster -> {
-Runnable again = host.linkLoop.coalescing(this::elect);
-cluster.onLost(member -> again.run());
-cluster.catalog().watch(Relay.GATEWAYS, (owner, key, value) -> again.run());
-cluster.catalog().watch(ClusterSurvey.KIND, (owner, name, value) -> host.linkLoop.execute(() -> {
-if (owner.equals(active)) { directory.update(List.of(value == null ? directory.table().cluster(name).lost() : RemoteCluster.of(value))); }
-}));
-});
-}
+    GatewayElection(FederationHost host, ClusterDirectory directory, Gateway gateway) {
+        this.host = host;
+        this.directory = directory;
+        this.gateway = gateway;
+        self =
+                host.node
+                        .cluster()
+                        .map(Cluster::self)
+                        .orElseGet(() -> new Member(host.node.info().node(), 0));
+        host.node
+                .cluster()
+                .ifPresent(
+                        cluster -> {
+                            Runnable again = host.linkLoop.coalescing(this::elect);
+                            cluster.onLost(member -> again.run());
+                            cluster.catalog()
+                                    .watch(Relay.GATEWAYS, (owner, key, value) -> again.run());
+                            cluster.catalog()
+                                    .watch(
+                                            ClusterSurvey.KIND,
+                                            (owner, name, value) ->
+                                                    host.linkLoop.execute(
+                                                            () -> {
+                                                                if (owner.equals(active)) {
+                                                                    directory.update(
+                                                                            List.of(
+                                                                                    value == null
+                                                                                            ? directory
+                                                                                                    .table()
+                                                                                                    .cluster(
+                                                                                                            name)
+                                                                                                    .lost()
+                                                                                            : RemoteCluster
+                                                                                                    .of(
+                                                                                                            value)));
+                                                                }
+                                                            }));
+                        });
+    }
 
-/** Makes this node a candidate. */
-void stand(LinkDialler port) {
-dialler = port;
-host.node.cluster().ifPresent(cluster -> cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY));
-host.linkLoop.execute(this::elect);
-}
+    /** Makes this node a candidate. */
+    void stand(LinkDialler port) {
+        dialler = port;
+        host.node
+                .cluster()
+                .ifPresent(
+                        cluster ->
+                                cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY));
+        host.linkLoop.execute(this::elect);
+    }
 
-/** Returns the active gateway; null if there is none. */
-@Nullable Member active() { return active; }
+    /** Returns the active gateway; null if there is none. */
+    @Nullable Member active() {
+        return active;
+    }
 
-/** Returns the active gateway if it is another node; otherwise null. */
-@Nullable Member other() {
-Member now = active;
-return self.equals(now) ? null : now;
-}
+    /** Returns the active gateway if it is another node; otherwise null. */
+    @Nullable Member other() {
+        Member now = active;
+        return self.equals(now) ? null : now;
+    }
 
-/** Returns the candidates in the order of the view. */
-List<Member> candidates() {
-return host.node.cluster().map(cluster -> cluster.members().stream().filter(member -> !cluster.catalog().entries(member, Relay.GATEWAYS).isEmpty()).toList()).orElseGet(() -> dialler == null ? List.of() : List.of(self));
-}
+    /** Returns the candidates in the order of the view. */
+    List<Member> candidates() {
+        return host.node
+                .cluster()
+                .map(
+                        cluster ->
+                                cluster.members().stream()
+                                        .filter(
+                                                member ->
+                                                        !cluster.catalog()
+                                                                .entries(member, Relay.GATEWAYS)
+                                                                .isEmpty())
+                                        .toList())
+                .orElseGet(() -> dialler == null ? List.of() : List.of(self));
+    }
 
-void elect() {
-Member chosen = candidates().stream().findFirst().orElse(null);
-if (Objects.equals(chosen, active)) { return; }
-active = chosen;
-gateway.links.close();
-gateway.survey.activate(self.equals(chosen));
-directory.loseAll();
-if (self.equals(chosen)) { gateway.links.open(Objects.requireNonNull(dialler)); }
-else if (chosen != null) { directory.update(host.node.cluster().orElseThrow().catalog().entries(chosen, ClusterSurvey.KIND).values().stream().map(RemoteCluster::of).toList()); }
-}
+    void elect() {
+        Member chosen = candidates().stream().findFirst().orElse(null);
+        if (Objects.equals(chosen, active)) {
+            return;
+        }
+        active = chosen;
+        gateway.links.close();
+        gateway.survey.activate(self.equals(chosen));
+        directory.loseAll();
+        if (self.equals(chosen)) {
+            gateway.links.open(Objects.requireNonNull(dialler));
+        } else if (chosen != null) {
+            directory.update(
+                    host
+                            .node
+                            .cluster()
+                            .orElseThrow()
+                            .catalog()
+                            .entries(chosen, ClusterSurvey.KIND)
+                            .values()
+                            .stream()
+                            .map(RemoteCluster::of)
+                            .toList());
+        }
+    }
 }

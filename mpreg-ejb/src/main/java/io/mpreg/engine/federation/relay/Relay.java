@@ -1,148 +1,206 @@
 package io.mpreg.engine.federation.relay;
 
-import java.util.concurrent.atomic.AtomicLong;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.engine.transport.spi.Channel;
-import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.federation.rule.ClusterDirectory;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import io.mpreg.engine.federation.core.DropCause;
-import io.mpreg.engine.federation.protocol.Envelope;
-import java.util.concurrent.Executor;
-import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.federation.HopStrategy;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.federation.core.DropCause;
+import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
+import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.bin.BinaryReader;
 import java.util.List;
 import java.util.Map;
-import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.api.MpregException;
 import java.util.Objects;
-import io.mpreg.engine.federation.protocol.Records;
-import io.mpreg.engine.cluster.spi.SendResult;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
 /**
- * A node's access to the other clusters, through its own links or those of the active gateway. Envelopes may be lost; messages keep their order while the route stays the same.
+ * A node's access to the other clusters, through its own links or those of the active gateway.
+ * Envelopes may be lost; messages keep their order while the route stays the same.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. Handlers run on the link loop.
  */
 public final class Relay {
 
-/** The kind of the catalog entry of each gateway. */
-public static final String GATEWAYS = "federation-gateway";
+    /** The kind of the catalog entry of each gateway. */
+    public static final String GATEWAYS = "federation-gateway";
 
-private static final FrameType OUTBOUND = new FrameType(116, "federation.outbound");
-private static final FrameType ANSWER = new FrameType(117, "federation.answer");
+    private static final FrameType OUTBOUND = new FrameType(116, "federation.outbound");
+    private static final FrameType ANSWER = new FrameType(117, "federation.answer");
 
-final Gateway gateway;
-final GatewayElection election;
+    final Gateway gateway;
+    final GatewayElection election;
 
-private final FederationHost host;
-private final Map<Envelope.Type, Consumer<Envelope>> handlers = new ConcurrentHashMap<>();
+    private final FederationHost host;
+    private final Map<Envelope.Type, Consumer<Envelope>> handlers = new ConcurrentHashMap<>();
 
-/** The bytes of unguaranteed messages that wait for the loop. All others are bounded by their senders. */
-private final AtomicLong waiting = new AtomicLong();
+    /**
+     * The bytes of unguaranteed messages that wait for the loop. All others are bounded by their
+     * senders.
+     */
+    private final AtomicLong waiting = new AtomicLong();
 
-public Relay(FederationHost host, ClusterDirectory directory) {
-this.host = host;
-gateway = new Gateway(host, directory, this::arrived);
-election = new GatewayElection(host, directory, gateway);
-on(Envelope.Type.OFFER, gateway.survey::offered);
-directory.onChange(gateway::graphChanged);
-host.node.cluster().ifPresent(this::join);
-host.linkLoop.every(host.settings.heartbeat(), () -> {
-election.elect();
-gateway.heartbeat();
-});
-}
+    public Relay(FederationHost host, ClusterDirectory directory) {
+        this.host = host;
+        gateway = new Gateway(host, directory, this::arrived);
+        election = new GatewayElection(host, directory, gateway);
+        on(Envelope.Type.OFFER, gateway.survey::offered);
+        directory.onChange(gateway::graphChanged);
+        host.node.cluster().ifPresent(this::join);
+        host.linkLoop.every(
+                host.settings.heartbeat(),
+                () -> {
+                    election.elect();
+                    gateway.heartbeat();
+                });
+    }
 
-private void join(Cluster cluster) {
-cluster.onFrame(OUTBOUND, (from, bytes, offset, length) -> {
-BinaryReader in = Records.read(bytes, offset, length);
-Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
-HopStrategy strategy = Records.constant(in, HopStrategy.values());
-enqueue(envelope, () -> gateway.send(envelope, strategy));
-});
-cluster.onFrame(ANSWER, (from, bytes, offset, length) -> {
-BinaryReader in = Records.read(bytes, offset, length);
-Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
-host.linkLoop.execute(() -> arrived(envelope));
-});
-}
+    private void join(Cluster cluster) {
+        cluster.onFrame(
+                OUTBOUND,
+                (from, bytes, offset, length) -> {
+                    BinaryReader in = Records.read(bytes, offset, length);
+                    Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
+                    HopStrategy strategy = Records.constant(in, HopStrategy.values());
+                    enqueue(envelope, () -> gateway.send(envelope, strategy));
+                });
+        cluster.onFrame(
+                ANSWER,
+                (from, bytes, offset, length) -> {
+                    BinaryReader in = Records.read(bytes, offset, length);
+                    Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
+                    host.linkLoop.execute(() -> arrived(envelope));
+                });
+    }
 
-/** Sets the handler of the envelopes of one type that end here. */
-public void on(Envelope.Type type, Consumer<Envelope> handler) { handlers.put(type, handler); }
+    /** Sets the handler of the envelopes of one type that end here. */
+    public void on(Envelope.Type type, Consumer<Envelope> handler) {
+        handlers.put(type, handler);
+    }
 
-public void start(LinkDialler dialler) {
-if (host.settings.gateway()) { election.stand(dialler); }
-}
+    public void start(LinkDialler dialler) {
+        if (host.settings.gateway()) {
+            election.stand(dialler);
+        }
+    }
 
-public LinkListener accept(Channel channel, String principal) { return gateway.links.accept(channel, principal); }
+    public LinkListener accept(Channel channel, String principal) {
+        return gateway.links.accept(channel, principal);
+    }
 
-/** Sets the context in which the frames of links are handled. */
-public void receiveIn(Executor context) { gateway.links.receiveIn(context); }
+    /** Sets the context in which the frames of links are handled. */
+    public void receiveIn(Executor context) {
+        gateway.links.receiveIn(context);
+    }
 
-/** Returns the nodes that are or may become the active gateway. */
-public List<Member> gateways() { return election.candidates(); }
+    /** Returns the nodes that are or may become the active gateway. */
+    public List<Member> gateways() {
+        return election.candidates();
+    }
 
-/** Sends a signal. */
-public void send(Envelope envelope) { send(envelope, HopStrategy.SHORTEST_PATH); }
+    /** Sends a signal. */
+    public void send(Envelope envelope) {
+        send(envelope, HopStrategy.SHORTEST_PATH);
+    }
 
-/** Sends an envelope without blocking. The caller may hold any lock. */
-public void send(Envelope envelope, HopStrategy strategy) {
-enqueue(envelope, () -> {
-Member other = election.other();
-if (other == null) { gateway.send(envelope, strategy); }
-else {
-SendResult result = pass(other, OUTBOUND, envelope, strategy);
-if (result != SendResult.QUEUED) { gateway.stop(envelope.target(), envelope, result == SendResult.FULL ? DropCause.OVERFLOW : DropCause.NO_ROUTE); }
-}
-});
-}
+    /** Sends an envelope without blocking. The caller may hold any lock. */
+    public void send(Envelope envelope, HopStrategy strategy) {
+        enqueue(
+                envelope,
+                () -> {
+                    Member other = election.other();
+                    if (other == null) {
+                        gateway.send(envelope, strategy);
+                    } else {
+                        SendResult result = pass(other, OUTBOUND, envelope, strategy);
+                        if (result != SendResult.QUEUED) {
+                            gateway.stop(
+                                    envelope.target(),
+                                    envelope,
+                                    result == SendResult.FULL
+                                            ? DropCause.OVERFLOW
+                                            : DropCause.NO_ROUTE);
+                        }
+                    }
+                });
+    }
 
-private void enqueue(Envelope envelope, Runnable routing) {
-long weight = envelope.type() == Envelope.Type.MESSAGE ? envelope.weight() : 0;
-if (weight > 0 && waiting.get() > host.settings.bufferBytes()) {
-host.events.dropped(envelope, DropCause.OVERFLOW);
-return;
-}
-waiting.addAndGet(weight);
-host.linkLoop.execute(() -> {
-waiting.addAndGet(-weight);
-routing.run();
-});
-}
+    private void enqueue(Envelope envelope, Runnable routing) {
+        long weight = envelope.type() == Envelope.Type.MESSAGE ? envelope.weight() : 0;
+        if (weight > 0 && waiting.get() > host.settings.bufferBytes()) {
+            host.events.dropped(envelope, DropCause.OVERFLOW);
+            return;
+        }
+        waiting.addAndGet(weight);
+        host.linkLoop.execute(
+                () -> {
+                    waiting.addAndGet(-weight);
+                    routing.run();
+                });
+    }
 
-private SendResult pass(Member to, FrameType type, Envelope envelope, HopStrategy strategy) {
-return host.node.cluster().orElseThrow().send(to, envelope.type().isBulk() ? Lane.MESSAGES : Lane.CALLS, type, Records.write(out -> Records.constant(envelope.writeHead(out).number(envelope.body().length).rest(envelope.body()), strategy)));
-}
+    private SendResult pass(Member to, FrameType type, Envelope envelope, HopStrategy strategy) {
+        return host.node
+                .cluster()
+                .orElseThrow()
+                .send(
+                        to,
+                        envelope.type().isBulk() ? Lane.MESSAGES : Lane.CALLS,
+                        type,
+                        Records.write(
+                                out ->
+                                        Records.constant(
+                                                envelope.writeHead(out)
+                                                        .number(envelope.body().length)
+                                                        .rest(envelope.body()),
+                                                strategy)));
+    }
 
-private void arrived(Envelope envelope) {
-String node = envelope.reference().node();
-if (envelope.type().isAnswer() && !node.equals(host.node.info().node())) {
-host.node.cluster().flatMap(cluster -> cluster.member(node)).ifPresent(member -> pass(member, ANSWER, envelope, HopStrategy.SHORTEST_PATH));
-return;
-}
-try { Objects.requireNonNull(handlers.get(envelope.type())).accept(envelope); } catch (RuntimeException e) {
-// The link stays, because the sender may be a cluster behind the neighbour.
-refuse(envelope, FederationHost.typed(e));
-}
-}
+    private void arrived(Envelope envelope) {
+        String node = envelope.reference().node();
+        if (envelope.type().isAnswer() && !node.equals(host.node.info().node())) {
+            host.node
+                    .cluster()
+                    .flatMap(cluster -> cluster.member(node))
+                    .ifPresent(member -> pass(member, ANSWER, envelope, HopStrategy.SHORTEST_PATH));
+            return;
+        }
+        try {
+            Objects.requireNonNull(handlers.get(envelope.type())).accept(envelope);
+        } catch (RuntimeException e) {
+            // The link stays, because the sender may be a cluster behind the neighbour.
+            refuse(envelope, FederationHost.typed(e));
+        }
+    }
 
-/** Counts the refusal of an envelope by this cluster's systems, and tells a sender that waits. */
-public void refuse(Envelope envelope, MpregException error) {
-host.events.dropped(envelope, DropCause.REFUSED);
-host.events.warn("a message of cluster '" + envelope.source() + "' was refused", error);
-envelope.refusal(MpregException.of(error.code(), "cluster '" + host.self + "': " + error.getMessage())).ifPresent(this::send);
-}
+    /**
+     * Counts the refusal of an envelope by this cluster's systems, and tells a sender that waits.
+     */
+    public void refuse(Envelope envelope, MpregException error) {
+        host.events.dropped(envelope, DropCause.REFUSED);
+        host.events.warn("a message of cluster '" + envelope.source() + "' was refused", error);
+        envelope.refusal(
+                        MpregException.of(
+                                error.code(), "cluster '" + host.self + "': " + error.getMessage()))
+                .ifPresent(this::send);
+    }
 
-/** Ends the links and the link loop. */
-public void close() {
-host.linkLoop.executeHere(() -> {
-gateway.links.close();
-host.linkLoop.close();
-});
-}
+    /** Ends the links and the link loop. */
+    public void close() {
+        host.linkLoop.executeHere(
+                () -> {
+                    gateway.links.close();
+                    host.linkLoop.close();
+                });
+    }
 }

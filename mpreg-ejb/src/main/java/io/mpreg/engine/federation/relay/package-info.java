@@ -1,4 +1,7 @@
-/** The way of an envelope from any node, through the gateways, to its target. Link queues and the carriers of the four systems use it. Start at {@link io.mpreg.engine.federation.relay.Relay}. */
+/**
+ * The way of an envelope from any node, through the gateways, to its target. Link queues and the
+ * carriers of the four systems use it. Start at {@link io.mpreg.engine.federation.relay.Relay}.
+ */
 @NullMarked
 package io.mpreg.engine.federation.relay;
 

@@ -1,10 +1,14 @@
 package io.mpreg.engine.federation.spi;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.FederationStatus;
+import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * A node's federation, as sockets and operations see it. The callers check permissions.
@@ -45,4 +49,13 @@ public interface FederationPort {
 
     /** Ends the link to a neighbour and keeps it down, or lets it connect again. May block. */
     void breaker(String cluster, boolean open);
+
+    /** Adds the other clusters to the explanation of a route. */
+    Explanation explain(Explanation local, MessageKind kind, Guarantee guarantee);
+
+    /** Sets the context in which arrivals are delivered; it gathers the output to sessions. */
+    void receiveIn(Executor context);
+
+    /** Ends the links. The link queues still take messages, which leave after the next start. */
+    void close();
 }

@@ -2,7 +2,9 @@ package io.mpreg.engine.federation.spi;
 
 import io.mpreg.engine.transport.spi.Channel;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** The port that opens sockets to other clusters. */
 @FunctionalInterface
@@ -23,4 +25,12 @@ public interface LinkDialler {
 
     /** Closes a link's breaker. */
     default void reset(String cluster) {}
+
+    /**
+     * Returns threads that run no application code, so that functions that wait for another cluster
+     * cannot starve the link to it.
+     */
+    default Optional<Executor> threads() {
+        return Optional.empty();
+    }
 }

@@ -299,6 +299,11 @@ final class Fanout implements Forwarder {
         }
 
         @Override
+        public List<Target> targets() {
+            return targets;
+        }
+
+        @Override
         public void repeat() {
             send(RunWriter.NOT_RETAINED);
         }

@@ -1,6 +1,8 @@
 package io.mpreg.engine.pubsub.publish;
 
+import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,9 @@ public interface Forwarder {
     interface Distribution {
         /** Hands the message over; returns the number of subscriptions and nodes that matched. */
         int deliver();
+
+        /** Returns the targets of its route. */
+        List<Target> targets();
 
         /** Sends a duplicate to the other nodes, which may lack the original. */
         void repeat();

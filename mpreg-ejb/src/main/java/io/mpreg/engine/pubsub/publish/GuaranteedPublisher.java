@@ -15,6 +15,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
+import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -64,6 +65,11 @@ public final class GuaranteedPublisher {
             outcomes.exclude(queue -> permissions.isDenied(Action.SEND, queue));
             recordDenials(message, permissions);
         }
+        PublicationExport.Shipment shipment =
+                publisher.shipment(context.caller(), message, given.requiredAcks()).orElse(null);
+        if (shipment != null && message.targetCluster().isPresent()) {
+            outcomes.exclude(queue -> true);
+        }
         int matched;
         try {
             // Write outside the sequencer lock, because the store may wait for room.
@@ -72,12 +78,19 @@ public final class GuaranteedPublisher {
         } finally {
             outcomes.discard();
         }
+        CompletableFuture<?> quorum = shipment == null ? null : shipment.store(outcomes::sending);
+        matched += shipment == null ? 0 : shipment.clusters();
         if (queues.isPresent()) {
             send(queues.get(), publication, message, waits, outcomes);
         }
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
-        return outcomes.settled().thenApply(all -> outcomes.receipt(publication, plain));
+        CompletableFuture<PublishReceipt> stored =
+                outcomes.settled().thenApply(all -> outcomes.receipt(publication, plain));
+        // A transaction, which comes without queues, has committed and waits for no quorum.
+        return quorum == null || queues.isEmpty()
+                ? stored
+                : stored.thenCompose(receipt -> quorum.thenApply(reached -> receipt));
     }
 
     /**
@@ -198,6 +211,13 @@ public final class GuaranteedPublisher {
     public Set<String> check(ClientContext context, Publication publication) {
         UnifiedMessage message = publisher.message(context, publication);
         return publication.guarantee() == Guarantee.FIRE_AND_FORGET
+                        || (publisher
+                                        .shipment(
+                                                context.caller(),
+                                                message,
+                                                publication.requiredAcks())
+                                        .isPresent()
+                                && message.targetCluster().isPresent())
                 ? Set.of()
                 : bound(message, queue -> context.permissions().isDenied(Action.SEND, queue));
     }

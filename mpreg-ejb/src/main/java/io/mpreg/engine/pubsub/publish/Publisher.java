@@ -21,6 +21,7 @@ import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
 import io.mpreg.engine.pubsub.event.PublicationRecorder;
+import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
@@ -67,6 +68,9 @@ public final class Publisher {
     /** Null outside a cluster; set before there are clients. */
     private @Nullable Forwarder forwarder;
 
+    /** Null without federation; set before there are clients. */
+    private @Nullable PublicationExport export;
+
     public Publisher(
             ExchangeContext shared,
             Backlog backlog,
@@ -86,6 +90,16 @@ public final class Publisher {
     /** Connects the publisher to the other nodes. Call it before there are clients. */
     public void join(Forwarder others) {
         shared.sequencer.exclusively(() -> forwarder = others);
+    }
+
+    /** Connects the publisher to other clusters. Call it before there are clients. */
+    public void exportThrough(PublicationExport clusters) {
+        shared.sequencer.exclusively(() -> export = clusters);
+    }
+
+    /** Returns the way of a guaranteed message to other clusters, if it has one. */
+    Optional<PublicationExport.Shipment> shipment(Caller caller, UnifiedMessage message, int acks) {
+        return export == null ? Optional.empty() : export.plan(caller, message, acks);
     }
 
     /** Waits for a future if it may depend on other nodes. */
@@ -166,7 +180,7 @@ public final class Publisher {
             long now = burstMillis == NO_BURST ? shared.platform.clock().millis() : burstMillis;
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
-            matched = sequence(message, now, blocking, given == null, 1);
+            matched = sequence(context.caller(), message, now, blocking, given == null, 1);
             pause = takePause();
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
@@ -252,6 +266,7 @@ public final class Publisher {
                             outcomes,
                             () ->
                                     sequence(
+                                            context.caller(),
                                             message,
                                             message.timestamp(),
                                             mayBlock(context, mayWait),
@@ -353,7 +368,12 @@ public final class Publisher {
 
     /* Needs the sequencer lock. */
     private int sequence(
-            UnifiedMessage message, long now, boolean blocking, boolean fresh, int acks) {
+            Caller caller,
+            UnifiedMessage message,
+            long now,
+            boolean blocking,
+            boolean fresh,
+            int acks) {
         // A nested publication must not wait, because the outer one still holds the lock.
         boolean waits = blocking && shared.sequencer.isOutermost();
         Forwarder.Distribution spread =
@@ -366,15 +386,23 @@ public final class Publisher {
         }
         boolean before = shared.blockedOffers.mayBlock(waits);
         try {
-            return spread == null ? dispatch(message) : spread.deliver();
+            return spread == null
+                    ? dispatch(caller, message)
+                    : exported(caller, message, spread.targets()) + spread.deliver();
         } finally {
             shared.blockedOffers.mayBlock(before);
         }
     }
 
-    private int dispatch(UnifiedMessage message) {
-        int matched = 0;
+    private int exported(Caller caller, UnifiedMessage message, List<Target> targets) {
+        return export == null || message.guarantee() != Guarantee.FIRE_AND_FORGET
+                ? 0
+                : export.forward(caller, message, targets);
+    }
+
+    private int dispatch(Caller caller, UnifiedMessage message) {
         List<Target> targets = shared.router.dispatch(message).targets();
+        int matched = exported(caller, message, targets);
         for (int i = 0; i < targets.size(); i++) {
             matched += counts(targets.get(i), message) ? 1 : 0;
         }

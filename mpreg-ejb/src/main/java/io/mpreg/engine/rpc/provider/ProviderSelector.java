@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * The selection of a provider for a command: highest matching version, then nearest, then least
- * loaded, then random.
+ * The selection of a provider for a command: this cluster, then highest matching version, then
+ * nearest, then least loaded, then random.
  *
  * <p><b>Threads.</b> Thread-safe if its random generator is.
  */
@@ -67,6 +67,11 @@ public final class ProviderSelector {
     }
 
     private int compare(Provider one, Provider other) {
+        int byCluster =
+                Boolean.compare(one.reach().cluster().isEmpty(), other.reach().cluster().isEmpty());
+        if (byCluster != 0) {
+            return byCluster;
+        }
         int byVersion = one.offer().version().compareTo(other.offer().version());
         if (byVersion != 0) {
             return byVersion;
@@ -84,7 +89,9 @@ public final class ProviderSelector {
         if (provider.node().equals(here.node()) && provider.cluster().equals(here.cluster())) {
             return 0;
         }
-        return provider.cluster().equals(here.cluster()) ? 1 : 2;
+        return provider.cluster().equals(here.cluster())
+                ? 1
+                : 2 + provider.reach().federationHops();
     }
 
     private List<Provider> registered(CommandPlan.Requirements required, Priority priority) {

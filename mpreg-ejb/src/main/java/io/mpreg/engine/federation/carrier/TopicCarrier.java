@@ -1,0 +1,306 @@
+package io.mpreg.engine.federation.carrier;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.federation.FederationKind;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.durable.LinkQueues;
+import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationMessage;
+import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.RemoteCluster;
+import io.mpreg.engine.federation.relay.Relay;
+import io.mpreg.engine.federation.rule.ClusterDirectory;
+import io.mpreg.engine.federation.rule.Export;
+import io.mpreg.engine.federation.rule.ExportTable;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.pubsub.spi.PublicationExport;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Target;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Publications to and from other clusters. This cluster's rules also forward those that arrive, to
+ * clusters for which no earlier rule has decided.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class TopicCarrier implements PublicationExport {
+
+    private record Registered(TopicPattern pattern, ClusterInterest interest) {}
+
+    private final FederationHost host;
+    private final ClusterDirectory directory;
+    private final Relay relay;
+    private final LinkQueues queues;
+    private final ForeignIdentity<TopicClient> clients;
+
+    /** Guarded by the directory. */
+    private Set<Registered> registered = Set.of();
+
+    public TopicCarrier(
+            FederationHost host,
+            ClusterDirectory directory,
+            Relay relay,
+            LinkQueues queues,
+            Function<ClientContext, TopicClient> topics) {
+        this.host = host;
+        this.directory = directory;
+        this.relay = relay;
+        this.queues = queues;
+        clients = new ForeignIdentity<>(host, topics);
+        directory.onChange(this::register);
+    }
+
+    private void register() {
+        ExportTable table = directory.table();
+        Set<Registered> now = new HashSet<>();
+        for (RemoteCluster cluster : table.clusters()) {
+            table.rules(FederationKind.PUBSUB, cluster.name())
+                    .forEach(
+                            rule ->
+                                    now.add(
+                                            new Registered(
+                                                    rule.pattern(),
+                                                    new ClusterInterest(cluster.reach()))));
+        }
+        now.stream()
+                .filter(one -> !registered.contains(one))
+                .forEach(one -> host.node.router().add(one.pattern, one.interest));
+        registered.stream()
+                .filter(one -> !now.contains(one))
+                .forEach(one -> host.node.router().remove(one.pattern, one.interest));
+        registered = now;
+    }
+
+    private List<Export> exports(String topic) {
+        return directory.table().exports(FederationKind.PUBSUB, topic);
+    }
+
+    @Override
+    public int forward(Caller publisher, UnifiedMessage message, List<Target> targets) {
+        List<Export> all = exports(message.topic().value());
+        if (all.isEmpty() || ForeignIdentity.isForeign(publisher)) {
+            return 0;
+        }
+        List<Export> chosen = choose(all, message.guarantee(), targets);
+        chosen.forEach(export -> send(export, outbound(message, export, all), chosen.size() > 1));
+        return chosen.size();
+    }
+
+    @Override
+    public Optional<Shipment> plan(Caller publisher, UnifiedMessage message, int acks) {
+        List<Export> all = exports(message.topic().value());
+        if (all.isEmpty() || ForeignIdentity.isForeign(publisher)) {
+            return Optional.empty();
+        }
+        List<Export> chosen =
+                choose(all, message.guarantee(), host.node.router().route(message).targets());
+        if (chosen.isEmpty()) {
+            return Optional.empty();
+        }
+        long weight =
+                chosen.stream()
+                        .mapToLong(export -> host.settings.terms(export.cluster()).weight())
+                        .sum();
+        if (weight < acks) {
+            throw MpregRequestException.field(
+                    "requiredAcks",
+                    "the rules send '"
+                            + message.topic()
+                            + "' to the clusters "
+                            + chosen.stream().map(Export::cluster).toList()
+                            + ", whose weight is "
+                            + weight
+                            + ", not "
+                            + acks);
+        }
+        return Optional.of(
+                new Shipment() {
+                    @Override
+                    public int clusters() {
+                        return chosen.size();
+                    }
+
+                    @Override
+                    public CompletableFuture<?> store(
+                            BiConsumer<String, CompletableFuture<?>> writes) {
+                        CompletableFuture<?> quorum =
+                                message.guarantee() == Guarantee.QUORUM
+                                        ? queues.quorum(message.id(), acks)
+                                        : CompletableFuture.completedFuture(true);
+                        chosen.forEach(
+                                export ->
+                                        writes.accept(
+                                                LinkQueues.PREFIX + export.cluster(),
+                                                queues.store(
+                                                        export,
+                                                        outbound(message, export, all),
+                                                        chosen.size() > 1)));
+                        return quorum;
+                    }
+                });
+    }
+
+    /* The route has applied the policies and the header targetCluster. */
+    private static List<Export> choose(
+            List<Export> all, Guarantee guarantee, List<Target> targets) {
+        List<Export> chosen = new ArrayList<>(all.size());
+        for (Export export : all) {
+            if (export.wants(guarantee) && isRouted(export.cluster(), targets)) {
+                chosen.add(export);
+            }
+        }
+        return chosen;
+    }
+
+    private static boolean isRouted(String cluster, List<Target> targets) {
+        for (int i = 0; i < targets.size(); i++) {
+            if (targets.get(i).interest() instanceof ClusterInterest interest
+                    && interest.id().equals(cluster)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private FederationMessage outbound(UnifiedMessage message, Export export, List<Export> all) {
+        // A message for one cluster names this one as covered, which forbids all forwarding.
+        List<String> covered =
+                message.targetCluster().isPresent() ? List.of(host.self) : covered(List.of(), all);
+        return new FederationMessage(
+                message.id(),
+                FederationMessage.Operation.PUBLISH,
+                export.name(),
+                message.guarantee(),
+                message.priority(),
+                message.deadline() == UnifiedMessage.NO_DEADLINE
+                        ? 0
+                        : Math.max(1, message.deadline() - message.timestamp()),
+                List.of(),
+                covered,
+                ForeignIdentity.outbound(message.headers()),
+                message.payload(),
+                Records.EMPTY);
+    }
+
+    private List<String> covered(List<String> before, List<Export> all) {
+        return before.isEmpty() && all.size() == 1
+                ? before
+                : Stream.concat(before.stream(), all.stream().map(Export::cluster))
+                        .filter(cluster -> !cluster.equals(host.self))
+                        .distinct()
+                        .toList();
+    }
+
+    private void send(Export export, FederationMessage message, boolean shared) {
+        relay.send(
+                new Envelope(
+                        Envelope.Type.MESSAGE,
+                        List.of(host.self, export.cluster()),
+                        Envelope.Reference.NONE,
+                        0,
+                        shared,
+                        message.toBytes(),
+                        message),
+                export.rule().strategy());
+    }
+
+    /**
+     * Publishes a message of another cluster. With a guarantee, the nodes and queues deduplicate it
+     * too.
+     */
+    public CompletionStage<?> arrive(Envelope envelope) {
+        FederationMessage message = envelope.message();
+        Guarantee guarantee =
+                switch (message.guarantee()) {
+                    case FIRE_AND_FORGET, BROADCAST -> message.guarantee();
+                    default -> Guarantee.EXACTLY_ONCE;
+                };
+        CompletableFuture<?> here =
+                clients.of(envelope.source())
+                        .publishAsync(
+                                new Publication(
+                                        message.name(),
+                                        message.payload(),
+                                        ForeignIdentity.inbound(envelope),
+                                        Optional.of(message.id()),
+                                        guarantee,
+                                        message.priority(),
+                                        envelope.life(),
+                                        1))
+                        .toCompletableFuture();
+        List<Export> all = exports(message.name());
+        return all.isEmpty()
+                        || here.isCompletedExceptionally()
+                        || message.covered().contains(envelope.source())
+                ? here
+                : forwardArrival(envelope, all, here);
+    }
+
+    private CompletionStage<?> forwardArrival(
+            Envelope envelope, List<Export> all, CompletableFuture<?> here) {
+        FederationMessage message = envelope.message();
+        List<String> path = envelope.path();
+        List<Export> open =
+                all.stream()
+                        .filter(
+                                export ->
+                                        !path.contains(export.cluster())
+                                                && !message.covered().contains(export.cluster()))
+                        .toList();
+        if (open.isEmpty()) {
+            return here;
+        }
+        List<Export> chosen =
+                choose(
+                        open,
+                        message.guarantee(),
+                        host.node
+                                .router()
+                                .route(TopicName.of(message.name()), MessageKind.PUBSUB)
+                                .targets());
+        CompletableFuture<?> stored = here;
+        for (Export export : chosen) {
+            FederationMessage onward =
+                    new FederationMessage(
+                            message.id(),
+                            message.operation(),
+                            export.name(),
+                            message.guarantee(),
+                            message.priority(),
+                            envelope.life().map(Duration::toMillis).orElse(0L),
+                            path.subList(0, path.size() - 1),
+                            covered(message.covered(), open),
+                            message.headers(),
+                            message.payload(),
+                            message.options());
+            if (message.guarantee() == Guarantee.FIRE_AND_FORGET) {
+                send(export, onward, chosen.size() > 1);
+                continue;
+            }
+            CompletableFuture<?> write = queues.store(export, onward, chosen.size() > 1);
+            if (write.isCompletedExceptionally()) {
+                return write;
+            }
+            stored = CompletableFuture.allOf(stored, write);
+        }
+        return stored;
+    }
+}

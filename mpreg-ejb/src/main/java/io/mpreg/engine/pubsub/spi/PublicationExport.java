@@ -1,0 +1,42 @@
+package io.mpreg.engine.pubsub.spi;
+
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.route.Target;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/**
+ * The publisher's port to other clusters.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public interface PublicationExport {
+
+    /**
+     * Sends an unguaranteed message without blocking, and returns the number of target clusters.
+     *
+     * @param targets the targets of its route
+     */
+    int forward(Caller publisher, UnifiedMessage message, List<Target> targets);
+
+    /**
+     * Chooses the target clusters of a guaranteed message; empty if it has none.
+     *
+     * @throws io.mpreg.api.MpregRequestException if they cannot make up its quorum
+     */
+    Optional<Shipment> plan(Caller publisher, UnifiedMessage message, int acks);
+
+    /** The way of one guaranteed message to its target clusters. */
+    interface Shipment {
+        int clusters();
+
+        /**
+         * Reports the write to each link queue, and returns a future that completes when the
+         * quorum, if any, is reached.
+         */
+        CompletableFuture<?> store(BiConsumer<String, CompletableFuture<?>> writes);
+    }
+}

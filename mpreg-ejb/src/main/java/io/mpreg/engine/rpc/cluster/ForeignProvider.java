@@ -1,0 +1,164 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.route.Reach;
+import io.mpreg.engine.rpc.provider.Attempt;
+import io.mpreg.engine.rpc.provider.AttemptEnd;
+import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.rpc.provider.ProviderHealth;
+import io.mpreg.engine.rpc.spi.ForeignCalls;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.time.Clock;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/**
+ * A function of another cluster, whose gateway chooses the node. Its node is {@code cluster/*}.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ForeignProvider implements Provider {
+
+    private final String id;
+    private final FunctionOffer offer;
+    private final Reach reach;
+    private final ForeignCalls.Carrier carrier;
+    private final Clock clock;
+    private final ProviderHealth health;
+    private final AtomicInteger open = new AtomicInteger();
+
+    ForeignProvider(RpcHost host, FunctionOffer offer, Reach reach, ForeignCalls.Carrier carrier) {
+        this.id = host.ulids().next().toString();
+        this.offer = offer;
+        this.reach = reach;
+        this.carrier = carrier;
+        this.clock = host.platform().clock();
+        this.health = new ProviderHealth(clock);
+    }
+
+    @Override
+    public void invoke(Attempt attempt) {
+        Invocation invocation = attempt.invocation();
+        // In place of a provider's id, the frame has the version and the resources that were
+        // chosen.
+        String wanted =
+                offer.spec().version()
+                        + offer.spec().resources().stream()
+                                .map(resource -> '\n' + resource)
+                                .collect(Collectors.joining());
+        Payload frame =
+                new Payload(
+                        "",
+                        new CallFrames.Invoke(0, wanted, invocation)
+                                .write(clock.nanos())
+                                .toBytes());
+        Call call = new Call(attempt);
+        open.incrementAndGet();
+        Runnable cancel =
+                carrier.carry(
+                        new ForeignCalls.Departure(
+                                invocation.correlationId(), invocation.priority(), frame),
+                        call);
+        attempt.onCancel(
+                () -> {
+                    call.close();
+                    cancel.run();
+                });
+    }
+
+    private final class Call implements ForeignCalls.Awaited {
+        private final Attempt attempt;
+        private final AtomicBoolean closed = new AtomicBoolean();
+
+        Call(Attempt attempt) {
+            this.attempt = attempt;
+        }
+
+        void close() {
+            if (!closed.getAndSet(true)) {
+                open.decrementAndGet();
+            }
+        }
+
+        @Override
+        public void progressed(byte[] progress) {
+            CallFrames.Progress frame =
+                    CallFrames.Progress.read(CallFrames.open(progress, 0, progress.length));
+            attempt.progress(frame.percent(), frame.step());
+        }
+
+        @Override
+        public void ended(byte[] result) {
+            close();
+            attempt.end(CallFrames.End.read(CallFrames.open(result, 0, result.length)).end());
+        }
+
+        @Override
+        public void failed(MpregException error, boolean started) {
+            close();
+            String text =
+                    error.getMessage()
+                            + (started
+                                    ? "; the function may have run"
+                                    : "; the function has not run");
+            attempt.end(
+                    switch (error.code()) {
+                        case FORBIDDEN -> new AttemptEnd.Denied(text);
+                        case LIMIT_REACHED, PAYLOAD_TOO_LARGE -> new AttemptEnd.Refused(text);
+                        default -> new AttemptEnd.Lost(text, started);
+                    });
+        }
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public FunctionOffer offer() {
+        return offer;
+    }
+
+    @Override
+    public String ownerName() {
+        return "";
+    }
+
+    @Override
+    public String node() {
+        return reach.cluster() + "/*";
+    }
+
+    @Override
+    public String cluster() {
+        return reach.cluster();
+    }
+
+    @Override
+    public Reach reach() {
+        return reach;
+    }
+
+    @Override
+    public int outstanding() {
+        return open.get();
+    }
+
+    @Override
+    public ProviderHealth health() {
+        return health;
+    }
+
+    /** Does nothing: the function's own node keeps the idempotency keys. */
+    @Override
+    public void sweep() {}
+
+    /** Does nothing: the carrier ends the open attempts. */
+    @Override
+    public void close() {}
+}
