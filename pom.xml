@@ -39,6 +39,7 @@
 
     <!-- Bundled in the EAR; each has its line in docs/design-decisions.md -->
     <caffeine.version>3.2.4</caffeine.version>
+    <opentelemetry.version>1.48.0</opentelemetry.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jgroups.version>5.5.7.Final</jgroups.version>

@@ -15,6 +15,8 @@
     <module name="jakarta.json.bind.api"/>
     <module name="jakarta.transaction.api" optional="true"/>
     <module name="org.eclipse.microprofile.config.api"/>
+    <module name="io.opentelemetry.api" optional="true"/>
+    <module name="io.opentelemetry.context" optional="true"/>
     <!-- WildFly needs these modules to create the injected client's proxies, and reports WFLYWELD0052 without them. -->
     <module name="org.jboss.weld.api"/>
     <module name="org.jboss.weld.core"/>

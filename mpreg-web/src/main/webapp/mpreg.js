@@ -32,7 +32,7 @@ const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|c
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
-/** The headers of the running function's invocation. */
+/** The headers that the running function or callback hands on. */
 let callHeaders;
 
 /**
@@ -264,6 +264,10 @@ function after(ms, action) {
   };
   wait(Number(ms));
   return () => clearTimeout(timer);
+}
+
+function traceOf(headers) {
+  return headers?.traceparent ? { traceparent: headers.traceparent, tracestate: headers.tracestate } : undefined;
 }
 
 /* A message without a correlation id uses its message id. */
@@ -746,6 +750,64 @@ export class Mpreg {
   }
 
   /**
+   * Searches the events of all nodes, newest first.
+   *
+   * @param {{system?: string, type?: string, topic?: string, success?: boolean, node?: string, since?: Date | string,
+   *   until?: Date | string, limit?: number, cursor?: string}} [options]
+   * @returns {Promise<{events: object[], cursor?: string, unanswered: string[]}>}
+   */
+  search(options = {}) {
+    return this.request("monitor.search", options);
+  }
+
+  /**
+   * Returns the work that each system causes in another.
+   *
+   * @returns {Promise<{pairs: object[], unanswered: string[]}>}
+   */
+  pairs() {
+    return this.request("monitor.pairs", {});
+  }
+
+  /**
+   * Returns the operations under way, oldest first.
+   *
+   * @param {{system?: string, limit?: number}} [options]
+   * @returns {Promise<{operations: object[], unanswered: string[]}>}
+   */
+  active(options = {}) {
+    return this.request("monitor.active", options);
+  }
+
+  /**
+   * Returns the active alerts.
+   *
+   * @returns {Promise<{alerts: object[], unanswered: string[]}>}
+   */
+  alerts() {
+    return this.request("monitor.alerts", {});
+  }
+
+  /**
+   * Returns the health and the metrics of each node.
+   *
+   * @returns {Promise<{members: object[], unanswered: string[]}>}
+   */
+  members() {
+    return this.request("monitor.members", {});
+  }
+
+  /**
+   * Returns the last requests of this connection or of another, newest first.
+   *
+   * @param {{session?: string, limit?: number}} [options]
+   * @returns {Promise<{requests: object[]}>}
+   */
+  requests(options = {}) {
+    return this.request("transport.requests", options);
+  }
+
+  /**
    * Returns the receivers of a message on a topic, with reasons.
    *
    * @param {string} topic
@@ -1118,9 +1180,10 @@ export class Mpreg {
   #ask(op, fields, timeoutMs, own, placed) {
     return new Promise((resolve, reject) => {
       const id = (++this.#ids).toString(36);
-      if (callHeaders && /^(publish|queue\.send|queue\.sendVia)$/.test(op)) {
-        const { traceparent, "mpreg.chain": chain } = callHeaders;
-        fields = { ...fields, headers: { traceparent, "mpreg.chain": chain, ...fields.headers } };
+      if (callHeaders && CORRELATED.test(op)) {
+        const chain = /^(publish|queue)/.test(op) ? callHeaders["mpreg.chain"] : undefined;
+        const trace = fields.headers?.traceparent ? undefined : traceOf(callHeaders);
+        fields = { ...fields, headers: { ...trace, "mpreg.chain": chain, ...fields.headers } };
       }
       if (correlation && CORRELATED.test(op)) {
         fields = { ...fields, correlationId: fields.correlationId ?? fields.headers?.correlationId ?? correlation };
@@ -1269,7 +1332,7 @@ export class Mpreg {
     }
     if (subscription) {
       subscription.last = message.messageId;
-      this.#guarded(() => correlated(correlationOf(message), () => subscription.callback(message)));
+      this.#guarded(() => scoped(correlationOf(message), traceOf(message.headers), () => subscription.callback(message)));
     }
   }
 
@@ -1322,7 +1385,7 @@ export class Mpreg {
       extend: (ms) => this.request("queue.extend", { delivery: id, ms }),
     };
     try {
-      await correlated(correlationOf(frame), () => consumer.callback(delivery));
+      await scoped(correlationOf(frame), traceOf(frame.headers), () => consumer.callback(delivery));
     } catch (failure) {
       console.warn("MPREG: the callback of a consumer failed", failure);
       if (!consumer.fields.autoAck) {

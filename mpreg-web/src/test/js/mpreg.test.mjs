@@ -439,6 +439,21 @@ test("refuses everything once it is closed", async () => {
   await assert.rejects(mpreg.publish("a"), { code: "MPREG-1503" });
 });
 
+test("hands on the trace of a message, and asks the monitor", async () => {
+  const it = node({ subscribe: () => ({ replayed: 0 }), "monitor.search": ({ topic }) => ({ events: [{ topic }] }) });
+  const mpreg = await it.connect();
+  const trace = { traceparent: "00-1-2-01", tracestate: "a=1" };
+  await new Promise((resolve) => {
+    mpreg
+      .subscribe("a", () => resolve(mpreg.send("q", 1)), { subscription: "s" })
+      .then(() => it.last().push({ op: "message", subscription: "s", topic: "a", messageId: "m", headers: { ...trace, k: "v" } }));
+  });
+  assert.deepEqual(it.of("queue.send")[0].headers, trace);
+  assert.deepEqual((await mpreg.search({ topic: "a" })).events, [{ topic: "a" }]);
+  await Promise.all([mpreg.pairs(), mpreg.active(), mpreg.alerts(), mpreg.members(), mpreg.requests()]);
+  assert.deepEqual(it.ops().slice(-5), ["monitor.pairs", "monitor.active", "monitor.alerts", "monitor.members", "transport.requests"]);
+});
+
 test("sends under the correlation id of the callback that runs", async () => {
   const it = node({ subscribe: () => ({ replayed: 0 }) });
   const mpreg = await it.connect();

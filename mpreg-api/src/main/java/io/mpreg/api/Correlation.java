@@ -124,13 +124,15 @@ public final class Correlation {
      */
     public static Headers onto(Headers given) {
         Object id = CURRENT.get()[0];
-        Headers headers =
-                id instanceof CallScope call ? CallScope.inherit(call.headers(), given) : given;
         TraceContext trace = TraceScope.current(id);
+        Headers headers =
+                trace == null || given.values().containsKey(Headers.TRACE_PARENT)
+                        ? given
+                        : trace.onto(given);
         return withId(
-                trace == null || headers.values().containsKey(Headers.TRACE_PARENT)
-                        ? headers
-                        : trace.onto(headers),
+                TraceScope.withoutTrace(id) instanceof CallScope call
+                        ? CallScope.inherit(call.headers(), headers)
+                        : headers,
                 id);
     }
 

@@ -25,6 +25,7 @@ import io.mpreg.ejb.storage.LocalVitals;
 import io.mpreg.ejb.storage.StorageInUseException;
 import io.mpreg.ejb.storage.StorageOpening;
 import io.mpreg.ejb.storage.StorageProbe;
+import io.mpreg.ejb.telemetry.Telemetry;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.AccessSettings;
@@ -71,6 +72,7 @@ public class NodeBean {
     private @Nullable EndpointWatch watch;
     private @Nullable Departure departure;
     private @Nullable Fabric fabric;
+    private @Nullable Runnable stopTelemetry;
 
     @Resource ManagedThreadFactory threads;
     @Inject RunningNode running;
@@ -108,6 +110,7 @@ public class NodeBean {
             }
             node.onApplicationStopped(platform.workers()::renew);
             admin.open(node, configuration, platform.platform(), ConfigProvider.getConfig());
+            stopTelemetry = Telemetry.start(node, source);
             running.started(node);
             vitals.begin(new LocalVitals(node, configuration.node().data(), probe));
             office.open(tickets(configuration, node, platform));
@@ -160,6 +163,10 @@ public class NodeBean {
         office.shut();
         admin.shut();
         vitals.end();
+        if (stopTelemetry != null) {
+            stopTelemetry.run();
+            stopTelemetry = null;
+        }
         running.stopped();
         if (bridge != null) {
             bridge.close();

@@ -9,6 +9,7 @@ import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.gate.GateWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
+import io.mpreg.bench.monitor.SystemsWorkload;
 import io.mpreg.bench.partition.ClusterFaultsWorkload;
 import io.mpreg.bench.partition.ReplicatedKillWorkload;
 import io.mpreg.bench.pubsub.InVmWorkload;
@@ -102,6 +103,7 @@ public final class BenchCommand {
         workloads.put("router", new RouterWorkload());
         workloads.put("gate", new GateWorkload(root));
         workloads.put("monitor-cost", new MonitorCostWorkload(root));
+        workloads.put("systems", new SystemsWorkload(root));
         workloads.put("cache", new CacheWorkload(root));
         workloads.put("cluster", new ClusterWorkload(root));
         return workloads;

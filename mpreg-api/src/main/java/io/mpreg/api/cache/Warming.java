@@ -39,7 +39,7 @@ final class Warming<T> {
     private final CacheLoader<T> loader;
     private final WarmOptions options;
     private final CompletableFuture<WarmUp> result = new CompletableFuture<>();
-    private final @Nullable Object correlation = Correlation.current().orElse(null);
+    private final @Nullable Object correlation = Correlation.capture();
     private final Queue<String> open;
     private final Map<String, MpregException> failures = new HashMap<>();
     private final int keys;

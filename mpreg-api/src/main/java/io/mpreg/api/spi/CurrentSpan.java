@@ -1,6 +1,8 @@
 package io.mpreg.api.spi;
 
 import io.mpreg.api.monitor.TraceContext;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +17,12 @@ final class CurrentSpan {
 
     private static final @Nullable CurrentSpan API = find();
 
+    /** A constant, so that a send without a span costs one thread-local look-up. */
+    private static final @Nullable MethodHandle HAS_SPAN = API == null ? null : API.hasSpan;
+
     private final Method current;
     private final Method spanContext;
-    private final Method isValid;
+    private final MethodHandle hasSpan;
     private final Method traceId;
     private final Method spanId;
     private final Method isSampled;
@@ -36,7 +41,12 @@ final class CurrentSpan {
         Class<?> context = type("SpanContext");
         current = span.getMethod("current");
         spanContext = span.getMethod("getSpanContext");
-        isValid = context.getMethod("isValid");
+        MethodHandles.Lookup lookup = MethodHandles.lookup();
+        hasSpan =
+                MethodHandles.filterReturnValue(
+                        MethodHandles.filterReturnValue(
+                                lookup.unreflect(current), lookup.unreflect(spanContext)),
+                        lookup.unreflect(context.getMethod("isValid")));
         traceId = context.getMethod("getTraceId");
         spanId = context.getMethod("getSpanId");
         isSampled = context.getMethod("isSampled");
@@ -71,7 +81,14 @@ final class CurrentSpan {
 
     /** Returns the context of the current span; null if there is none. */
     static @Nullable TraceContext context() {
-        return API == null ? null : API.read();
+        try {
+            return API != null && HAS_SPAN != null && (boolean) HAS_SPAN.invokeExact()
+                    ? API.read()
+                    : null;
+        } catch (Throwable e) {
+            failed(e);
+            return null;
+        }
     }
 
     /**
@@ -90,26 +107,19 @@ final class CurrentSpan {
         }
     }
 
-    private @Nullable TraceContext read() {
-        try {
-            Object context = spanContext.invoke(current.invoke(null));
-            if (!(Boolean) isValid.invoke(context)) {
-                return null;
-            }
-            List<String> state = new ArrayList<>();
-            BiConsumer<String, String> entries = (key, value) -> state.add(key + "=" + value);
-            forEach.invoke(traceState.invoke(context), entries);
-            return new TraceContext(
-                    "00-"
-                            + traceId.invoke(context)
-                            + "-"
-                            + spanId.invoke(context)
-                            + ((Boolean) isSampled.invoke(context) ? "-01" : "-00"),
-                    String.join(",", state));
-        } catch (ReflectiveOperationException e) {
-            failed(e);
-            return null;
-        }
+    private TraceContext read() throws ReflectiveOperationException {
+        Object context = spanContext.invoke(current.invoke(null));
+
+        List<String> state = new ArrayList<>();
+        BiConsumer<String, String> entries = (key, value) -> state.add(key + "=" + value);
+        forEach.invoke(traceState.invoke(context), entries);
+        return new TraceContext(
+                "00-"
+                        + traceId.invoke(context)
+                        + "-"
+                        + spanId.invoke(context)
+                        + ((Boolean) isSampled.invoke(context) ? "-01" : "-00"),
+                String.join(",", state));
     }
 
     private @Nullable AutoCloseable write(TraceContext trace) {
@@ -139,7 +149,7 @@ final class CurrentSpan {
     }
 
     /* A broken tracer must not stop messages. */
-    private static void failed(Exception e) {
+    private static void failed(Throwable e) {
         System.getLogger(CurrentSpan.class.getName())
                 .log(
                         System.Logger.Level.DEBUG,

@@ -22,9 +22,13 @@ public final class TraceScope {
     private record Replaced(@Nullable Object before, AutoCloseable span) {}
 
     private TraceScope(@Nullable Object correlation, TraceContext trace) {
-        this.correlation =
-                correlation instanceof TraceScope outer ? outer.correlation : correlation;
+        this.correlation = withoutTrace(correlation);
         this.trace = trace;
+    }
+
+    /** Returns the correlation inside a scope, or any other value itself. */
+    public static @Nullable Object withoutTrace(@Nullable Object value) {
+        return value instanceof TraceScope scope ? scope.correlation : value;
     }
 
     /** Returns a scope, or the correlation id itself if there is no context. */
@@ -36,7 +40,9 @@ public final class TraceScope {
      * Returns the scope of a message, or the correlation id itself if the message has no context.
      */
     public static @Nullable Object ofMessage(@Nullable Object correlation, Headers headers) {
-        return of(correlation, TraceContext.in(headers.values()).orElse(null));
+        return headers.values().isEmpty()
+                ? correlation
+                : of(correlation, TraceContext.in(headers.values()).orElse(null));
     }
 
     /** Returns the context of OpenTelemetry's current span, or else that of the thread's value. */

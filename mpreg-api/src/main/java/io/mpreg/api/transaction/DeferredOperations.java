@@ -11,6 +11,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
+import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.RequestForm;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -92,7 +93,7 @@ public final class DeferredOperations {
         return new DeferredOperation.Call(
                 id,
                 request.requestId().orElseGet(id::toString),
-                Payload.json(Json.write(new RequestForm(codec).of(correlated))));
+                Payload.json(Json.write(new RequestForm(codec).of(CallScope.traced(correlated)))));
     }
 
     private QueueMessage encoded(QueueMessage message) {

@@ -183,7 +183,7 @@ public final class RemoteCache implements CacheClient {
 
     /** Reloads an old entry in the background. After a failure, the next reader tries again. */
     private void refresh(String key, CacheLoader<?> loader, CacheReservation reservation) {
-        Object correlation = Correlation.current().orElse(null);
+        Object correlation = Correlation.capture();
         Runnable load =
                 () -> {
                     Object before = Correlation.enter(correlation);

@@ -21,7 +21,7 @@ final class RemoteReservation implements CacheReservation {
     private final String generation;
     private final boolean queues;
     private final PutOptions options;
-    private final @Nullable Object correlation = Correlation.current().orElse(null);
+    private final @Nullable Object correlation = Correlation.capture();
     private final AtomicBoolean over = new AtomicBoolean();
 
     /**

@@ -100,7 +100,7 @@ interface Reply {
         private final Function<Object, T> mapper;
 
         /** The caller's correlation id, under which continuations run. */
-        private final @Nullable Object correlation = Correlation.current().orElse(null);
+        private final @Nullable Object correlation = Correlation.capture();
 
         /** The waiting thread, or the reply once it has arrived. */
         private volatile @Nullable Object known;

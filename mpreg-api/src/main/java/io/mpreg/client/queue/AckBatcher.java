@@ -126,8 +126,7 @@ final class AckBatcher {
 
         Outcome() {
             // Unlike current(), this does not convert the id to text.
-            correlation = Correlation.enter(null);
-            Correlation.leave(correlation);
+            correlation = Correlation.capture();
         }
     }
 

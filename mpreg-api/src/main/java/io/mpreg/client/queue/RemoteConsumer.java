@@ -7,6 +7,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.client.connection.Callback;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.Deregistration;
@@ -161,7 +162,8 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
             return;
         }
         acks.listening();
-        Object before = Correlation.enter(delivery.correlation());
+        Object before =
+                Correlation.enter(TraceScope.ofMessage(delivery.correlation(), delivery.headers()));
         try {
             delivery.convert(listener);
         } catch (RuntimeException e) {

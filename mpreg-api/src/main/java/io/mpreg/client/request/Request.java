@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
@@ -15,6 +16,7 @@ import io.mpreg.wire.bin.PackForm;
 import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.CallScope;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,15 +85,21 @@ public final class Request {
         return headers == message.headers() ? message : message.headers(headers);
     }
 
-    /** Adds the calling thread's correlation id to an RPC request that has none. */
-    public static RpcRequest correlated(RpcRequest calls) {
+    /**
+     * Adds the calling thread's correlation id and trace context to an RPC request that has none.
+     */
+    public static RpcRequest correlated(RpcRequest given) {
+        RpcRequest calls = CallScope.traced(given);
         return calls.correlationId().isPresent()
                 ? calls
                 : Correlation.current().map(calls::correlationId).orElse(calls);
     }
 
-    /** Adds the correlation id of the calling thread to the fields, unless they have one. */
+    /**
+     * Adds the calling thread's trace context, and its correlation id unless the fields have one.
+     */
     public Request correlated() {
+        TraceContext.current().ifPresent(trace -> with("headers", trace.fields()));
         return fields().containsKey(Headers.CORRELATION_ID)
                 ? this
                 : with(Headers.CORRELATION_ID, Correlation.current());

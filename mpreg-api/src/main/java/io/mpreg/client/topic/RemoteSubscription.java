@@ -7,6 +7,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -242,9 +243,12 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
 
     private void deliver(Message<Payload> message) {
         last.setRelease(message.id());
+        String given = message.headers().values().get(Headers.CORRELATION_ID);
+        Object before =
+                Correlation.enter(
+                        TraceScope.ofMessage(
+                                given != null ? given : message.id(), message.headers()));
         try {
-            String given = message.headers().values().get(Headers.CORRELATION_ID);
-            Correlation.enter(given != null ? given : message.id());
             listener.accept(message);
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             if (CallDenial.is(e)) {
@@ -255,6 +259,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     System.Logger.Level.WARNING,
                     "the listener of subscription '" + id + "' failed on " + message.topic(),
                     e);
+        } finally {
+            TraceScope.deactivate(before);
         }
     }
 

@@ -1,8 +1,13 @@
 package io.mpreg.wire.rpc;
 
 import io.mpreg.api.Headers;
+import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.TraceScope;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The correlation of a running function, with the headers that its messages inherit.
@@ -15,8 +20,18 @@ public record CallScope(String correlationId, Headers headers) {
     private static final List<String> INHERITED = List.of(Headers.TRACE_PARENT, Headers.CHAIN);
 
     /** Returns the argument of {@link io.mpreg.api.Correlation#enter} for an invocation. */
-    public static Object of(String correlationId, Headers headers) {
-        return headers.values().isEmpty() ? correlationId : new CallScope(correlationId, headers);
+    public static @Nullable Object of(String correlationId, Headers headers) {
+        return headers.values().isEmpty()
+                ? correlationId
+                : TraceScope.ofMessage(new CallScope(correlationId, headers), headers);
+    }
+
+    /** Adds the calling thread's trace context to a request that has none. */
+    public static RpcRequest traced(RpcRequest request) {
+        Optional<TraceContext> trace = TraceContext.current();
+        return trace.isEmpty() || request.headers().values().containsKey(Headers.TRACE_PARENT)
+                ? request
+                : request.headers(trace.get().onto(request.headers()));
     }
 
     /**
@@ -37,7 +52,11 @@ public record CallScope(String correlationId, Headers headers) {
      * have their own.
      */
     public static Headers inherit(Headers cause, Headers effect) {
-        Headers all = effect;
+        String state = cause.values().get(TraceContext.TRACE_STATE);
+        Headers all =
+                state == null || effect.values().containsKey(Headers.TRACE_PARENT)
+                        ? effect
+                        : effect.with(TraceContext.TRACE_STATE, state);
         for (String name : INHERITED) {
             String value = cause.values().get(name);
             if (value != null && !all.values().containsKey(name)) {

@@ -113,7 +113,9 @@ final class EventRing {
         int slot = slot(place);
         for (int i = 1; i < count; i++) {
             slot = slot + 1 < capacity ? slot + 1 : 0;
-            gone += empty(slot, place + i);
+            if (stamps[slot] != 0) {
+                gone += empty(slot, place + i);
+            }
         }
         put(place, count, now, size, run, -gone);
         if (place % CHECK_EVERY + count > CHECK_EVERY) {

@@ -5,16 +5,18 @@ import io.mpreg.engine.topic.TopicName;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A compact sequence of events with the same type, system, outcome and details, and no target. An
- * {@link Event} object is created only on reading.
+ * {@link Event} object is created only on reading. Most events differ from the first one only in
+ * their id, so the arrays for other differences are created on demand; an empty cell means none.
  *
  * <p><b>Threads.</b> One writer at a time; any number of concurrent readers.
  */
 public final class EventRun implements RingEntry {
 
-    private static final int REFERENCES = 3;
+    private static final int REFERENCES = 2;
     private static final int NUMBERS = 2;
     private static final VarHandle SIZE;
 
@@ -30,8 +32,12 @@ public final class EventRun implements RingEntry {
     private final MpregSystem system;
     private final boolean success;
     private final Map<String, String> details;
-    private final Object[] references;
-    private final long[] numbers;
+    private final Object[] ids;
+    private @Nullable TopicName firstTopic;
+    private long firstMillis;
+    private long firstLatency;
+    private @Nullable Object @Nullable [] references;
+    private long @Nullable [] numbers;
     private int size;
 
     /** Creates an empty run of successful events; see {@link Event} for the parameters. */
@@ -50,8 +56,7 @@ public final class EventRun implements RingEntry {
         this.system = system;
         this.success = success;
         this.details = details;
-        this.references = new Object[REFERENCES * capacity];
-        this.numbers = new long[NUMBERS * capacity];
+        this.ids = new Object[capacity];
     }
 
     private EventRun(EventRun full, Map<String, String> details) {
@@ -59,6 +64,10 @@ public final class EventRun implements RingEntry {
         this.system = full.system;
         this.success = full.success;
         this.details = details;
+        this.ids = full.ids;
+        this.firstTopic = full.firstTopic;
+        this.firstMillis = full.firstMillis;
+        this.firstLatency = full.firstLatency;
         this.references = full.references;
         this.numbers = full.numbers;
         this.size = full.size;
@@ -78,7 +87,7 @@ public final class EventRun implements RingEntry {
 
     /** Returns whether an event has this time and this very tracking id object. */
     public boolean isAbout(int index, Object trackingId, long millis) {
-        return references[REFERENCES * index] == trackingId && millis(index) == millis;
+        return ids[index] == trackingId && millis(index) == millis;
     }
 
     /**
@@ -87,6 +96,7 @@ public final class EventRun implements RingEntry {
      *
      * @param millis the time in epoch milliseconds
      */
+    @SuppressWarnings("ReferenceEquality") // an equal topic is merely stored again
     public void add(
             Object trackingId,
             Object correlationId,
@@ -94,12 +104,26 @@ public final class EventRun implements RingEntry {
             long millis,
             long latencyNanos) {
         int at = size;
-        int reference = REFERENCES * at;
-        references[reference] = trackingId;
-        references[reference + 1] = correlationId;
-        references[reference + 2] = topic;
-        numbers[NUMBERS * at] = millis;
-        numbers[NUMBERS * at + 1] = latencyNanos;
+        ids[at] = trackingId;
+        if (at == 0) {
+            firstTopic = topic;
+            firstMillis = millis;
+            firstLatency = latencyNanos;
+        }
+        if (correlationId != trackingId || topic != firstTopic) {
+            if (references == null) {
+                references = new Object[REFERENCES * ids.length];
+            }
+            references[REFERENCES * at] = correlationId;
+            references[REFERENCES * at + 1] = topic;
+        }
+        if (millis != firstMillis || latencyNanos != firstLatency) {
+            if (numbers == null) {
+                numbers = new long[NUMBERS * ids.length];
+            }
+            numbers[NUMBERS * at] = millis - firstMillis;
+            numbers[NUMBERS * at + 1] = latencyNanos - firstLatency;
+        }
         SIZE.setRelease(this, at + 1);
     }
 
@@ -108,7 +132,7 @@ public final class EventRun implements RingEntry {
     }
 
     public int capacity() {
-        return numbers.length / NUMBERS;
+        return ids.length;
     }
 
     String type() {
@@ -130,22 +154,31 @@ public final class EventRun implements RingEntry {
 
     /** Returns an event's time in epoch milliseconds. */
     public long millis(int index) {
-        return numbers[NUMBERS * index];
+        long[] differences = numbers;
+        return firstMillis + (differences == null ? 0 : differences[NUMBERS * index]);
     }
 
     long latencyNanos(int index) {
-        return numbers[NUMBERS * index + 1];
+        long[] differences = numbers;
+        return firstLatency + (differences == null ? 0 : differences[NUMBERS * index + 1]);
+    }
+
+    /** Returns whether all events have the same time and latency. */
+    boolean isUniform() {
+        return numbers == null;
     }
 
     public Event event(int index) {
-        int reference = REFERENCES * index;
+        @Nullable Object[] differences = references;
+        Object correlation = differences == null ? null : differences[REFERENCES * index];
+        Object topic = differences == null ? null : differences[REFERENCES * index + 1];
         return new Event(
-                references[reference],
-                references[reference + 1],
+                ids[index],
+                correlation == null ? ids[index] : correlation,
                 type,
                 system,
                 null,
-                (TopicName) references[reference + 2],
+                topic == null ? firstTopic : (TopicName) topic,
                 latencyNanos(index),
                 success,
                 details);

@@ -106,7 +106,7 @@ final class Meter {
             errors.add(count);
         }
         int from = 0;
-        for (int i = 0; i < count; i++) {
+        for (int i = run.isUniform() ? Math.max(0, count - 1) : 0; i < count; i++) {
             long nanos = run.latencyNanos(i);
             if (i + 1 == count || run.latencyNanos(i + 1) != nanos) {
                 if (nanos > 0) {

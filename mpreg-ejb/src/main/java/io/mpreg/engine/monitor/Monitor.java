@@ -1,6 +1,8 @@
 package io.mpreg.engine.monitor;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.api.monitor.TraceContext;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -89,5 +91,31 @@ public interface Monitor {
     /** Returns the tracer; null if the server has none. */
     default @Nullable Spans spans() {
         return null;
+    }
+
+    /** Begins a span; null without a tracer, or if the headers carry no context. */
+    default Spans.@Nullable OpenSpan span(
+            Spans.Step step, String name, Headers headers, String correlationId) {
+        Spans spans = spans();
+        TraceContext parent = spans == null ? null : TraceContext.in(headers.values()).orElse(null);
+        return spans == null || parent == null
+                ? null
+                : spans.start(step, name, parent, correlationId, 0);
+    }
+
+    /**
+     * Records the creation of a message as a span, and returns its headers with that span as their
+     * context.
+     */
+    default Headers traced(Spans.Step step, String name, Headers headers) {
+        Spans.OpenSpan span =
+                headers.values().containsKey(Headers.TRACE_PARENT)
+                        ? span(step, name, headers, headers.correlationId().orElse(""))
+                        : null;
+        if (span == null) {
+            return headers;
+        }
+        span.end(true);
+        return span.context().onto(headers);
     }
 }

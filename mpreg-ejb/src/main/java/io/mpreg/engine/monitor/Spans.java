@@ -2,7 +2,6 @@ package io.mpreg.engine.monitor;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.monitor.TraceContext;
-import java.util.Optional;
 
 /**
  * The port to a tracer. Only operations that carry a trace context get a span.
@@ -55,18 +54,5 @@ public interface Spans {
                                                 headers.correlationId().orElse(""),
                                                 elapsedNanos)
                                         .end(success));
-    }
-
-    /**
-     * Records the creation of a message, and returns its headers with that span as their context.
-     */
-    default Headers created(Step step, String name, Headers headers) {
-        Optional<TraceContext> parent = TraceContext.in(headers.values());
-        if (parent.isEmpty()) {
-            return headers;
-        }
-        OpenSpan span = start(step, name, parent.get(), headers.correlationId().orElse(""), 0);
-        span.end(true);
-        return span.context().onto(headers);
     }
 }

@@ -234,12 +234,14 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     /** Takes clients and queues again after {@link #prepareToLeave}. */
     public void stay() {
+        systems.queries().announce(false);
         systems.replicas().stay();
         sessions.resume();
     }
 
     private void handOver() {
         systems.cache().leave();
+        systems.queries().announce(true);
         systems.replicas().leave();
     }
 

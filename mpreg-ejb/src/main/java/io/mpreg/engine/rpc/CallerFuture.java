@@ -25,7 +25,7 @@ final class CallerFuture<T, R> extends CompletableFuture<R> {
     private final ClientContext caller;
     private final Function<T, R> extract;
     private final @Nullable OpenRequest request;
-    private final @Nullable String correlationId;
+    private final @Nullable Object correlationId;
 
     /**
      * Creates an incomplete future.
@@ -37,10 +37,7 @@ final class CallerFuture<T, R> extends CompletableFuture<R> {
         this.caller = caller;
         this.extract = extract;
         this.request = request;
-        this.correlationId =
-                request == null
-                        ? Correlation.current().orElse(null)
-                        : request.identity().correlationId();
+        this.correlationId = request == null ? Correlation.capture() : request.scope();
     }
 
     /** Completes this future when the source completes, and returns this future. */

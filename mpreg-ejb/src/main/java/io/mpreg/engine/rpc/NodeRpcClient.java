@@ -26,6 +26,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.rpc.CallScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -231,7 +232,7 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
 
     private RpcRequest authorized(RpcRequest request, boolean stored) {
         CallRights.authorizeCall(context.permissions(), request, stored);
-        return request;
+        return CallScope.traced(request);
     }
 
     private CompletableFuture<String> submitDurable(RpcRequest given) {

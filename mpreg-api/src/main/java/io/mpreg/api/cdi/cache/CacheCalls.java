@@ -289,7 +289,7 @@ public final class CacheCalls {
         }
         transactions.warnIfUnset(call.getMethod());
         if (result instanceof CompletionStage<?> stage) {
-            String correlation = Correlation.current().orElse(null);
+            Object correlation = Correlation.capture();
             CompletionStage<Object> after =
                     stage.thenApply(
                             value -> {

@@ -49,8 +49,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     @Override
     public void onDelivery(Delivery<Object> delivery) {
         // Reads the id without converting it to text.
-        Object correlation = Correlation.enter(null);
-        Correlation.leave(correlation);
+        Object correlation = Correlation.capture();
         Call call = new Call(delivery, leases.open(delivery), correlation);
         if (concurrency > 1) {
             if (!node.execute(() -> run(call))) {

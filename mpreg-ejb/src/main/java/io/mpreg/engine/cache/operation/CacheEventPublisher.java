@@ -6,6 +6,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.engine.cache.region.CacheTopic;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionTopics;
@@ -16,6 +17,7 @@ import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.store.RemovalReason;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
@@ -73,6 +75,7 @@ public final class CacheEventPublisher {
 
     void written(RegionEntry entry, ChangeCause cause) {
         Region.of(entry).countWrite();
+        trace("cache.put", cause);
         if (monitor.watches(MpregSystem.CACHE)) {
             monitor.remember(
                     Event.of(
@@ -186,6 +189,7 @@ public final class CacheEventPublisher {
      * The region counts all reads. The monitor records every read with a correlation id and a sample of the others, so that a timeline shows that reads happened.
      */
     void hit(Region region, RegionEntry entry, long hits, ChangeCause cause) {
+        trace("cache.hit", cause);
         if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, hits, cause)) {
             long now = clock.millis();
             monitor.remember(event("cache.hit", entry.id(), cause, now), now);
@@ -196,6 +200,7 @@ public final class CacheEventPublisher {
     }
 
     void missed(Region region, String key, long misses, ChangeCause cause) {
+        trace("cache.miss", cause);
         if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, misses, cause)) {
             KeyRef id = new KeyRef(region.name(), key);
             long now = clock.millis();
@@ -220,7 +225,24 @@ public final class CacheEventPublisher {
                 base.low() + region + entry.version());
     }
 
+    private void trace(String type, ChangeCause cause) {
+        Spans spans = monitor.spans();
+        if (spans != null) {
+            TraceContext.current()
+                    .ifPresent(
+                            parent ->
+                                    spans.start(
+                                                    Spans.Step.CACHE,
+                                                    type,
+                                                    parent,
+                                                    cause.correlation().orElse(""),
+                                                    0)
+                                            .end(true));
+        }
+    }
+
     private void recordEvent(String type, KeyRef id, ChangeCause cause) {
+        trace(type, cause);
         if (monitor.watches(MpregSystem.CACHE)) {
             monitor.record(event(type, id, cause, clock.millis()));
         }
@@ -287,6 +309,7 @@ public final class CacheEventPublisher {
         headers.put("event", event);
         headers.put("region", id.region());
         headers.put("key", id.key());
+        TraceContext.current().ifPresent(trace -> headers.putAll(trace.fields()));
         cause.correlation().ifPresent(given -> headers.put(Headers.CORRELATION_ID, given));
         if (!cause.rules().isEmpty()) {
             headers.put(RULES_HEADER, String.join(",", cause.rules()));

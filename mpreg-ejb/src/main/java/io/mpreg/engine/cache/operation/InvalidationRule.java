@@ -1,5 +1,7 @@
 package io.mpreg.engine.cache.operation;
 
+import io.mpreg.api.Correlation;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
@@ -55,7 +57,14 @@ public final class InvalidationRule implements RouteReceiver {
                                     message.topic().value(),
                                     null)
                             .through(id);
-            cascade.invalidate(region, invalidation, cause);
+            Object before =
+                    Correlation.enter(
+                            TraceScope.ofMessage(message.correlationId(), message.headers()));
+            try {
+                cascade.invalidate(region, invalidation, cause);
+            } finally {
+                Correlation.leave(before);
+            }
         }
     }
 }

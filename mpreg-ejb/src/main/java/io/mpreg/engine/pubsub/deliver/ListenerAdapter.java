@@ -1,14 +1,17 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.event.ExchangeEvents;
@@ -210,8 +213,12 @@ public final class ListenerAdapter {
         try {
             while (done < batch.count() && still.getAsBoolean()) {
                 UnifiedMessage message = batch.get(done);
-                Correlation.enter(ExchangeEvents.correlation(message));
-                deliver(message, batch.isReplayed(done), deliveries);
+                if (message.headers().values().containsKey(Headers.TRACE_PARENT)) {
+                    deliverTraced(message, batch.isReplayed(done), deliveries);
+                } else {
+                    Correlation.enter(ExchangeEvents.correlation(message));
+                    deliver(message, batch.isReplayed(done), deliveries);
+                }
                 done++;
             }
         } finally {
@@ -222,6 +229,15 @@ public final class ListenerAdapter {
 
     private int deliver(BatchedListener to, DeliveryBatch batch, DeliveryRecorder deliveries) {
         deliveries.addAll(batch, details());
+        Spans spans = shared.monitor.spans();
+        for (int i = 0; spans != null && i < batch.count(); i++) {
+            spans.record(
+                    Spans.Step.DELIVER,
+                    batch.get(i).topic().value(),
+                    batch.get(i).headers(),
+                    0,
+                    true);
+        }
         try {
             to.onMessages(batch);
         } catch (Throwable e) {
@@ -230,13 +246,38 @@ public final class ListenerAdapter {
         return batch.count();
     }
 
-    private void deliver(UnifiedMessage message, boolean replayed, DeliveryRecorder deliveries) {
+    private void deliverTraced(
+            UnifiedMessage message, boolean replayed, DeliveryRecorder deliveries) {
+        Spans.OpenSpan span =
+                shared.monitor.span(
+                        Spans.Step.DELIVER,
+                        message.topic().value(),
+                        message.headers(),
+                        message.correlationId());
+        Object correlation = ExchangeEvents.correlation(message);
+        Object before =
+                Correlation.enter(
+                        span == null
+                                ? TraceScope.ofMessage(correlation, message.headers())
+                                : TraceScope.of(correlation, span.context()));
+        try {
+            boolean handled = deliver(message, replayed, deliveries);
+            if (span != null) {
+                span.end(handled);
+            }
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    /** Returns whether the listener has handled the message. */
+    private boolean deliver(UnifiedMessage message, boolean replayed, DeliveryRecorder deliveries) {
         Object body;
         try {
             body = body(message.payload());
         } catch (RuntimeException e) {
             unreadable(message, e);
-            return;
+            return false;
         }
         deliveries.add(message, replayed, details());
         try {
@@ -249,8 +290,10 @@ public final class ListenerAdapter {
                             message.headers(),
                             instant(message.timestamp()),
                             replayed));
+            return true;
         } catch (Throwable e) {
             failed(message, e);
+            return false;
         }
     }
 

@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.deliver.BlockedOffers;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
@@ -167,8 +168,7 @@ public final class Publisher {
             @Nullable List<CompletableFuture<Void>> pauses) {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
-        Headers headers =
-                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(publication.headers()));
+        Headers headers = headers(context, publication);
         Ulid given = publication.messageId().orElse(null);
         boolean blocking = mayBlock(context, mayWait);
         UnifiedMessage message;
@@ -193,6 +193,13 @@ public final class Publisher {
             awaitOthers(pause);
         }
         return new PublishReceipt(message.id(), headers.correlationId(), matched);
+    }
+
+    private Headers headers(ClientContext context, Publication publication) {
+        return shared.monitor.traced(
+                Spans.Step.PUBLISH,
+                publication.topic(),
+                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(publication.headers())));
     }
 
     /* A remote publisher never waits for a subscriber. */
@@ -239,7 +246,7 @@ public final class Publisher {
                 topic,
                 publication,
                 payload,
-                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(publication.headers())),
+                headers(context, publication),
                 shared.platform.clock().millis());
     }
 

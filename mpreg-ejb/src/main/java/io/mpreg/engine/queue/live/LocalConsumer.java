@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
@@ -314,7 +315,11 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                             (code.isEmpty() ? ErrorCode.CONVERSION.id() : code) + ": " + reason(e));
             return;
         }
-        Object before = Correlation.enter(QueueEvents.correlation(content, delivery.messageId()));
+        Object before =
+                Correlation.enter(
+                        TraceScope.ofMessage(
+                                QueueEvents.correlation(content, delivery.messageId()),
+                                content.headers()));
         try {
             listener.onDelivery(delivery);
             if (spec.autoAck()) {

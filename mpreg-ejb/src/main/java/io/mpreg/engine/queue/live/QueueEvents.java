@@ -7,6 +7,7 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -37,13 +38,16 @@ public final class QueueEvents {
     private final QueueContext shared;
     private final Monitor monitor;
     private final Provenance provenance;
-    private final LongAdder acknowledged = new LongAdder();
+    private final LongAdder operations = new LongAdder();
+
+    /** The last topic, which saves parsing it again. It is immutable, so a race is harmless. */
+    private @Nullable TopicName lastTopic;
 
     QueueEvents(QueueContext shared, Monitor monitor) {
         this.shared = shared;
         this.monitor = monitor;
         this.provenance = Provenance.local(MpregSystem.QUEUE, shared.node.cluster());
-        monitor.counts(MpregSystem.QUEUE, acknowledged::sum);
+        monitor.counts(MpregSystem.QUEUE, operations::sum);
     }
 
     static String correlation(StoredMessage message) {
@@ -71,6 +75,7 @@ public final class QueueEvents {
     void enqueued(QueueTopics topics, StoredMessage message) {
         Ulid id = message.head().id();
         record("queue.enqueued", id, message.content(), 0, true, topics.details);
+        trace(Spans.Step.SEND, topics, message.content(), 0, true);
         publish(topics, topics.enqueued, id, message.content(), 0, Map.of());
     }
 
@@ -98,7 +103,7 @@ public final class QueueEvents {
         Map<String, String> details = delivery.consumer().details;
         if (monitor.watches(MpregSystem.QUEUE)) {
             // A consumer's processing time appears in the timeline but is not the queue's latency.
-            acknowledged.increment();
+            operations.increment();
             monitor.remember(
                     event(
                             "queue.acknowledged",
@@ -109,6 +114,7 @@ public final class QueueEvents {
                             details),
                     shared.millis());
         }
+        trace(Spans.Step.PROCESS, topics, content, latency, true);
         publish(topics, topics.completed, delivery, content, details);
     }
 
@@ -131,6 +137,12 @@ public final class QueueEvents {
 
     /** Publishes a failed delivery on the control topic. */
     void failed(QueueTopics topics, LocalDelivery delivery, MessageContent content, String error) {
+        trace(
+                Spans.Step.PROCESS,
+                topics,
+                content,
+                delivery.handedAt() < 0 ? 0 : shared.platform.clock().nanos() - delivery.handedAt(),
+                false);
         publish(topics, topics.failed, delivery, content, Map.of("error", error));
     }
 
@@ -168,7 +180,10 @@ public final class QueueEvents {
             return;
         }
         Event event = event(type, id, content, latency, success, details);
-        if (sequence < 0) {
+        if (sequence < 0 && success && latency == 0) {
+            operations.increment();
+            monitor.remember(event, shared.millis());
+        } else if (sequence < 0) {
             monitor.record(event);
         } else {
             monitor.place(sequence, event, shared.millis());
@@ -176,7 +191,7 @@ public final class QueueEvents {
         }
     }
 
-    private static Event event(
+    private Event event(
             String type,
             Ulid id,
             MessageContent content,
@@ -241,7 +256,27 @@ public final class QueueEvents {
                         UnifiedMessage.NO_DEADLINE));
     }
 
-    private static @Nullable TopicName topic(MessageContent content) {
-        return content.topic().isPresent() ? TopicName.of(content.topic().get()) : null;
+    private @Nullable TopicName topic(MessageContent content) {
+        if (content.topic().isEmpty()) {
+            return null;
+        }
+        TopicName topic = lastTopic;
+        if (topic == null || !topic.value().equals(content.topic().get())) {
+            topic = TopicName.of(content.topic().get());
+            lastTopic = topic;
+        }
+        return topic;
+    }
+
+    private void trace(
+            Spans.Step step,
+            QueueTopics topics,
+            MessageContent content,
+            long nanos,
+            boolean success) {
+        Spans spans = monitor.spans();
+        if (spans != null) {
+            spans.record(step, topics.queue, content.headers(), nanos, success);
+        }
     }
 }

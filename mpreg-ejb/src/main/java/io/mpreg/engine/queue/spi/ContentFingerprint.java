@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Headers;
+import io.mpreg.api.monitor.TraceContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -25,6 +26,7 @@ public final class ContentFingerprint {
         Map<String, String> headers = new TreeMap<>(content.headers().values());
         headers.remove(Headers.CORRELATION_ID);
         headers.remove(Headers.TRACE_PARENT);
+        headers.remove(TraceContext.TRACE_STATE);
         headers.remove(Headers.ROLES);
         headers.forEach(
                 (name, value) -> {

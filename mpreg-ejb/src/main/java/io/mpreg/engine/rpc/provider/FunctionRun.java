@@ -2,11 +2,13 @@ package io.mpreg.engine.rpc.provider;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
+import io.mpreg.engine.monitor.Spans;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ final class FunctionRun implements Runnable {
     private final Attempt attempt;
     private final Consumer<AttemptEnd> ended;
     private final AtomicBoolean slotReleased = new AtomicBoolean();
+    private Spans.@Nullable OpenSpan span;
 
     // Set for a measured invocation only.
     private final long queuedAt;
@@ -121,7 +124,19 @@ final class FunctionRun implements Runnable {
         }
         Object result;
         FunctionContext context = new FunctionContext(provider, attempt);
-        Object before = Correlation.enter(CallScope.of(context.correlationId(), context.headers()));
+        Headers headers = context.headers();
+        span =
+                provider.monitor()
+                        .span(
+                                Spans.Step.EXECUTE,
+                                context.function(),
+                                headers,
+                                context.correlationId());
+        Object before =
+                Correlation.enter(
+                        CallScope.of(
+                                context.correlationId(),
+                                span == null ? headers : span.context().onto(headers)));
         try {
             result =
                     attempt.invocation().measured()
@@ -157,6 +172,9 @@ final class FunctionRun implements Runnable {
     }
 
     private void finish(AttemptEnd end) {
+        if (span != null) {
+            span.end(end instanceof AttemptEnd.Returned);
+        }
         if (measured != null) {
             attempt.measured(
                     new Measurement(

@@ -4,6 +4,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
@@ -26,6 +27,7 @@ final class LocalProvider implements Provider {
     private final ClientContext owner;
     private final FunctionHandler handler;
     private final Clock clock;
+    private final Monitor monitor;
     private final Bulkhead<FunctionRun> bulkhead;
     private final IdempotencyWindow window;
     private final FunctionFailureLog failures;
@@ -44,6 +46,7 @@ final class LocalProvider implements Provider {
         this.owner = owner;
         this.handler = handler;
         this.node = host.node();
+        this.monitor = host.monitor();
         this.clock = host.platform().clock();
         RpcSettings settings = host.settings();
         int own = offer.spec().concurrency();
@@ -192,6 +195,10 @@ final class LocalProvider implements Provider {
 
     FunctionHandler handler() {
         return handler;
+    }
+
+    Monitor monitor() {
+        return monitor;
     }
 
     Clock clock() {

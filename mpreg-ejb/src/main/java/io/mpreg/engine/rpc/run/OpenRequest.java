@@ -5,9 +5,11 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.provider.Provider;
 import java.lang.System.Logger;
@@ -35,6 +37,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     final RequestIdentity identity;
     final RpcRequest request;
     final Headers headers;
+    private final Spans.@Nullable OpenSpan span;
     final RequestEvents events;
     final Duration timeout;
     final long acceptedAt;
@@ -52,7 +55,18 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         this.caller = caller;
         this.identity = services.identities().apply(request, caller);
         this.request = request;
-        this.headers = request.headers().without(Headers.PRINCIPAL).without(Headers.ROLES);
+        Headers given = request.headers().without(Headers.PRINCIPAL).without(Headers.ROLES);
+        this.span =
+                services.host()
+                        .monitor()
+                        .span(
+                                Spans.Step.CALL,
+                                request.commands().size() == 1
+                                        ? request.commands().get(0).function()
+                                        : "graph",
+                                given,
+                                identity.correlationId());
+        this.headers = span == null ? given : span.context().onto(given);
         this.events = new RequestEvents(services, identity, request, caller);
         this.timeout = services.settings().timeoutOf(request);
         this.acceptedAt = services.clock().nanos();
@@ -69,6 +83,11 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
                     services.clock().instant().minusNanos(services.clock().nanos() - acceptedAt);
         }
         return acceptedInstant;
+    }
+
+    /** Returns the correlation id and the trace context under which the caller continues. */
+    public final @Nullable Object scope() {
+        return TraceScope.ofMessage(identity.correlationId(), request.headers());
     }
 
     public final RequestIdentity identity() {
@@ -108,6 +127,9 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         release();
         onEnd.accept(this);
         events.requestCompleted(now - acceptedAt, composed.successRate());
+        if (span != null) {
+            span.end(composed.successRate() == 100);
+        }
         result.complete(composed);
     }
 
@@ -115,6 +137,9 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     final void abort(RuntimeException error) {
         release();
         commands().forEach(CommandRun::abort);
+        if (span != null) {
+            span.end(false);
+        }
         onEnd.accept(this);
         String incident = services.host().ulids().next().toString();
         LOG.log(

@@ -14,6 +14,8 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
+import io.mpreg.api.monitor.TraceContext;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.cache.spi.RegionDifferences;
@@ -107,7 +109,12 @@ public final class CacheOperations {
             RegionRequest target =
                     RegionRequest.of(
                             handler.session, handler.reservations, handler.replies, fields);
-            Object before = Correlation.enter(target.correlation());
+
+            Object before =
+                    Correlation.enter(
+                            TraceScope.of(
+                                    target.correlation(),
+                                    TraceContext.in(fields.strings("headers")).orElse(null)));
             try {
                 operation.run(target, fields, answer);
             } finally {
