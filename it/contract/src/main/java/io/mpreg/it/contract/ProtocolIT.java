@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The client protocol over the server's WebSocket. */
 @ExtendWith(ArquillianExtension.class)
-public class ProtocolIT {
+public class ProtocolIT implements RestContract {
 
     @Deployment(testable = false)
     public static EnterpriseArchive mpreg() {

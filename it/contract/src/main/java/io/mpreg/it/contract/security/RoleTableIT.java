@@ -8,9 +8,11 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.it.contract.Artefacts;
 import io.mpreg.it.contract.Protocol;
+import io.mpreg.it.contract.RestClient;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.http.HttpResponse;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,6 +96,31 @@ public class RoleTableIT {
     }
 
     /** Returns the status of a handshake without credentials, which every operation needs. */
+    @Test
+    void restTheScrapeAndTheConsoleNeedTheSameLogin() throws Exception {
+        String viewer = Users.bearer("vera", 600, "mpreg-viewer");
+        String queue = RestClient.API + "/queues/guarded";
+        for (String path : List.of(queue, "/mpreg/metrics", "/mpreg/", "/mpreg/console/any.js")) {
+            HttpResponse<String> refusal = RestClient.send("GET", path, "");
+            assertThat(refusal.statusCode()).as(path).isEqualTo(401);
+            assertThat(refusal.headers().allValues("WWW-Authenticate")).as(path).isNotEmpty();
+            assertThat(refusal.body()).as(path).contains("MPREG-1401");
+        }
+        assertThat(
+                        RestClient.send(
+                                        "POST",
+                                        queue + "/messages",
+                                        "{'payload':1}",
+                                        "Authorization",
+                                        Users.basic("ann"))
+                                .body())
+                .contains("messageId");
+        assertThat(RestClient.send("DELETE", queue, "", "Authorization", viewer).body())
+                .contains("MPREG-1403");
+        assertThat(RestClient.send("GET", "/mpreg/metrics", "", "Authorization", viewer).body())
+                .contains("guarded");
+    }
+
     private static String anonymous() {
         try {
             Protocol.connect().close();

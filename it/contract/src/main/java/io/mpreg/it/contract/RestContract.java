@@ -1,0 +1,144 @@
+package io.mpreg.it.contract;
+
+import static io.mpreg.it.contract.RestClient.API;
+import static io.mpreg.it.contract.RestClient.json;
+import static io.mpreg.it.contract.RestClient.send;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.mpreg.wire.Fields;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * REST and the metrics on an open node. The engine's tests compare nested fields and types with the
+ * schemas.
+ */
+public interface RestContract {
+    @Test
+    default void servesExactlyTheOperationsOfItsOpenApiDocument() throws Exception {
+        Fields document = json(send("GET", API + "/openapi.json", ""));
+        assertThat(document.object("paths").fields()).hasSizeGreaterThan(40);
+        for (Map.Entry<String, Fields> path :
+                document.object("paths").each(Fields::of).entrySet()) {
+            send("PUT", API + "/queues/described", "");
+            for (String method : List.of("GET", "PUT", "PATCH", "POST", "DELETE")) {
+                HttpResponse<String> response =
+                        send(method, API + path.getKey().replaceAll("\\{\\w+}", "described"), "");
+                compare(
+                        document,
+                        path.getValue().object(method.toLowerCase(Locale.ROOT)).object("responses"),
+                        response);
+            }
+        }
+    }
+
+    private static void compare(Fields document, Fields responses, HttpResponse<String> response) {
+        String label = response + " " + response.body();
+        assertThat(response.statusCode())
+                .as(label)
+                .isIn(responses.has("default") ? List.of(200, 400, 404, 409) : List.of(405));
+        Fields described =
+                response.statusCode() == 200
+                        ? responses.object("200")
+                        : document.object("components").object("responses").object("Problem");
+        Fields schema =
+                described
+                        .object("content")
+                        .object(response.headers().firstValue("Content-Type").orElseThrow())
+                        .object("schema");
+        if (schema.has("$ref")) {
+            schema =
+                    document.object("components")
+                            .object("schemas")
+                            .object(schema.text("$ref").replaceFirst(".*/", ""));
+        }
+        if (!schema.has("additionalProperties")) {
+            assertThat(json(response).texts().keySet())
+                    .as(label)
+                    .containsAll(schema.texts("required"))
+                    .isSubsetOf(schema.object("properties").texts().keySet());
+        }
+    }
+
+    @Test
+    default void takesEncodedNamesAndConditions() throws Exception {
+        String queue = API + "/queues/eu%2F50%25+%C3%BC";
+        HttpResponse<String> created = send("PUT", queue, "{'maxDepth':5}");
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        assertThat(json(created).text("queue")).isEqualTo("eu/50%+ü");
+        String etag = created.headers().firstValue("ETag").orElseThrow();
+        assertThat(send("PATCH", queue, "{'maxDepth':6}", "If-Match", etag).statusCode())
+                .isEqualTo(200);
+        assertThat(send("DELETE", queue, "", "If-Match", etag).statusCode()).isEqualTo(412);
+        assertThat(send("HEAD", queue, "").statusCode()).isEqualTo(200);
+        assertThat(send("DELETE", queue, "").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    default void refusesPagesOfOtherSites() throws Exception {
+        String topic = API + "/topics/rest/messages";
+        assertThat(
+                        send("POST", topic, "{'payload':1}", "Origin", "https://other.example")
+                                .statusCode())
+                .isEqualTo(403);
+        assertThat(
+                        send("POST", topic, "{'payload':1}", "Sec-Fetch-Site", "cross-site")
+                                .statusCode())
+                .isEqualTo(403);
+        assertThat(send("POST", topic, "{'payload':1}", "Origin", Node.http()).statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    default void promtoolAcceptsTheScrape() throws Exception {
+        send("POST", API + "/queues/scraped/messages", "{'payload':1}");
+        String scrape = Node.get("/mpreg/metrics");
+        send("DELETE", API + "/queues/scraped", "");
+        assertThat(scrape)
+                .contains(
+                        "mpreg_queue_messages{queue=\"scraped\",state=\"ready\"} 1",
+                        "mpreg_journal_force_seconds_count");
+        Path promtool = Path.of("/usr/bin/promtool");
+        assumeTrue(Files.isExecutable(promtool), "promtool is not installed");
+        Process check =
+                new ProcessBuilder(promtool.toString(), "check", "metrics")
+                        .redirectErrorStream(true)
+                        .start();
+        try (var input = check.outputWriter(StandardCharsets.UTF_8)) {
+            input.write(scrape);
+        }
+        assertThat(check.getInputStream()).hasContent("");
+        assertThat(check.waitFor()).isZero();
+    }
+
+    @Test
+    default void microProfileMetricsHasTheSameNames() throws Exception {
+        assumeTrue(
+                send("GET", "/metrics", "").statusCode() == 200,
+                "the server has no MicroProfile Metrics");
+        send("POST", API + "/queues/exported/messages", "{'payload':1}");
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(
+                        () ->
+                                assertThat(Node.get("/metrics"))
+                                        .containsPattern(
+                                                "mpreg_queue_sent_total\\{.*queue=\"exported\".*} 1")
+                                        .contains(
+                                                "mpreg_queue_oldest_seconds{",
+                                                "mpreg_connection_bytes_total{",
+                                                "mpreg_topic_published_total{",
+                                                "mpreg_journal_force_seconds_bucket{",
+                                                "mpreg_journal_force_seconds_count{"));
+        send("DELETE", API + "/queues/exported", "");
+    }
+}

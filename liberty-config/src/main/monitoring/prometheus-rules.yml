@@ -1,0 +1,76 @@
+# Alerting rules for /mpreg/metrics. They expect one scrape job for each cluster.
+groups:
+  - name: mpreg
+    rules:
+      - alert: MpregNodeDown
+        expr: up == 0 and on (job, instance) last_over_time(mpreg_node_info[1d])
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} does not answer"}
+      - alert: MpregClusterSplit
+        expr: mpreg_cluster_members{state="alive"} < on (job) group_left count by (job) (mpreg_node_info)
+        for: 2m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} does not see all running nodes"}
+      - alert: MpregCriticalAlert
+        expr: mpreg_alerts{severity="critical"} > 0
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has critical alerts; see /mpreg/api/v1/alerts"}
+      - alert: MpregQueueStalled
+        expr: mpreg_queue_oldest_seconds > 300
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Queue {{ $labels.queue }} has a message that has waited {{ $value | humanizeDuration }}"}
+      - alert: MpregQueueWithoutConsumers
+        expr: mpreg_queue_messages{state="ready"} > 0 and on (job, instance, queue) mpreg_queue_consumers == 0
+        for: 10m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Queue {{ $labels.queue }} has messages and no consumer"}
+      - alert: MpregDeadLetters
+        expr: increase(mpreg_queue_dead_total[10m]) > 0
+        for: 0m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Queue {{ $labels.queue }} has new dead letters"}
+      - alert: MpregSlowSubscribers
+        expr: rate(mpreg_topic_dropped_total{pattern="",reason!~"coalesced|expired"}[5m]) > 0
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} drops messages; see /mpreg/api/v1/drops"}
+      - alert: MpregCallsFail
+        expr: sum by (job, function) (rate(mpreg_rpc_calls_total{outcome="failed"}[5m])) / sum by (job, function) (rate(mpreg_rpc_calls_total[5m])) > 0.05
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "More than 5% of the calls of {{ $labels.function }} fail"}
+      - alert: MpregSlowDisk
+        expr: histogram_quantile(0.99, rate(mpreg_journal_force_seconds_bucket[5m])) > 0.1
+        for: 10m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The disk of {{ $labels.instance }} is slow"}
+      - alert: MpregMemoryShort
+        expr: sum by (job, instance) (mpreg_memory_bytes) / on (job, instance) mpreg_memory_limit_bytes > 0.92
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has nearly used up mpreg.node.memory"}
+      - alert: MpregLinkDown
+        expr: max by (job, cluster) (mpreg_link_up) == 0
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The link to cluster {{ $labels.cluster }} is down"}
+      - alert: MpregUndecidedTransactions
+        expr: mpreg_transactions_undecided > 0
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has transactions that wait for an operator"}

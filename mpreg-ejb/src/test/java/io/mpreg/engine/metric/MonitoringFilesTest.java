@@ -1,0 +1,92 @@
+package io.mpreg.engine.metric;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The shipped rules, the dashboard and the manual use the real names of metrics and labels. */
+class MonitoringFilesTest {
+    private static final Path FOLDER = Path.of("../liberty-config/src/main/monitoring");
+
+    @Test
+    void theRulesQueryRealMetrics() throws IOException {
+        assertThat(matches("expr: (.*)", Files.readString(FOLDER.resolve("prometheus-rules.yml"))))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(MonitoringFilesTest::check);
+    }
+
+    @Test
+    void theDashboardQueriesRealMetrics() throws IOException {
+        Fields dashboard =
+                Fields.of(Json.parse(Files.readAllBytes(FOLDER.resolve("grafana-dashboard.json"))));
+        assertThat(
+                        dashboard.objects("panels").stream()
+                                .flatMap(panel -> panel.objects("targets").stream()))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(target -> check(target.text("expr")));
+    }
+
+    @Test
+    void theManualListsEachMetricWithItsTypeAndLabels() throws IOException {
+        assertThat(
+                        matches(
+                                "(?m)^\\| (mpreg_\\w+ \\| \\w+ \\| [^|]*) \\|",
+                                Files.readString(Path.of("../docs/reference/metrics.md"))
+                                        .replace("`", "")))
+                .containsExactlyElementsOf(
+                        Stream.of(Metric.values())
+                                .map(
+                                        metric ->
+                                                String.join(
+                                                        " | ",
+                                                        metric.prometheusName(),
+                                                        metric.type()
+                                                                .name()
+                                                                .toLowerCase(Locale.ROOT),
+                                                        String.join(", ", metric.labels())))
+                                .toList());
+    }
+
+    private static void check(String query) {
+        Set<String> labels = new HashSet<>(Set.of("instance", "job", "le"));
+        List<String> names = matches("(mpreg_\\w+)", query);
+        assertThat(names).isNotEmpty();
+        for (String name : names) {
+            labels.addAll(
+                    Stream.of(Metric.values())
+                            .filter(
+                                    metric ->
+                                            name.matches(
+                                                    metric.prometheusName()
+                                                            + (metric.type()
+                                                                            == Metric.Type.HISTOGRAM
+                                                                    ? "_(bucket|sum|count)"
+                                                                    : "")))
+                            .findFirst()
+                            .orElseThrow(() -> new AssertionError(name + " is no metric"))
+                            .labels());
+        }
+        assertThat(matches("(\\w+)[=!][=~]?\"", query)).isSubsetOf(labels);
+        assertThat(matches("(\\w+)", matches("\\b(?:by|on) \\(([^)]*)", query).toString()))
+                .isSubsetOf(labels);
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
