@@ -5,6 +5,12 @@
          version="6.0">
   <display-name>MPREG</display-name>
 
+  <!-- For Open Liberty: names in REST paths may contain an encoded slash. -->
+  <context-param>
+    <param-name>SKIP_ENCODED_CHAR_VERIFICATION</param-name>
+    <param-value>true</param-value>
+  </context-param>
+
   <filter>
     <filter-name>upgrade</filter-name>
     <filter-class>io.mpreg.web.endpoint.UpgradeFilter</filter-class>

@@ -9,6 +9,7 @@ import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.gate.GateWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
+import io.mpreg.bench.monitor.ScrapeWorkload;
 import io.mpreg.bench.monitor.SystemsWorkload;
 import io.mpreg.bench.partition.ClusterFaultsWorkload;
 import io.mpreg.bench.partition.ReplicatedKillWorkload;
@@ -103,6 +104,7 @@ public final class BenchCommand {
         workloads.put("router", new RouterWorkload());
         workloads.put("gate", new GateWorkload(root));
         workloads.put("monitor-cost", new MonitorCostWorkload(root));
+        workloads.put("scrape", new ScrapeWorkload(root));
         workloads.put("systems", new SystemsWorkload(root));
         workloads.put("cache", new CacheWorkload(root));
         workloads.put("cluster", new ClusterWorkload(root));

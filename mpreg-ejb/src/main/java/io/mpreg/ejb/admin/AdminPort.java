@@ -53,8 +53,8 @@ public class AdminPort {
                     .ifPresent(
                             exporter -> {
                                 closings.add(exporter::close);
-                                opened.onSample(exporter::update);
                                 exporter.update();
+                                opened.onSample(exporter::update);
                             });
         } catch (LinkageError e) {
             LOG.log(Level.DEBUG, "the server has no MicroProfile Metrics: {0}", e.toString());

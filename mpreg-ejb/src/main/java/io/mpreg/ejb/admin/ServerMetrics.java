@@ -6,8 +6,9 @@ import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.metric.PrometheusText;
 import io.mpreg.engine.metric.Series;
 import io.mpreg.engine.time.DurationHistogram;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
+import jakarta.enterprise.inject.spi.Unmanaged;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -73,6 +74,11 @@ final class ServerMetrics {
         }
     }
 
+    /** An injection point, without which Open Liberty produces no registry. */
+    static final class Lookup {
+        @Inject @Nullable MetricRegistry registry;
+    }
+
     private ServerMetrics(Metrics metrics, MetricRegistry registry, boolean names) {
         this.metrics = metrics;
         this.registry = registry;
@@ -86,10 +92,17 @@ final class ServerMetrics {
      * @throws LinkageError if the server lacks the API
      */
     static Optional<ServerMetrics> find(Metrics metrics, boolean names) {
-        Instance<MetricRegistry> found = CDI.current().select(MetricRegistry.class);
-        return found.isResolvable()
-                ? Optional.of(new ServerMetrics(metrics, found.get(), names))
-                : Optional.empty();
+        if (!CDI.current().select(MetricRegistry.class).isResolvable()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(
+                        new Unmanaged<>(Lookup.class)
+                                .newInstance()
+                                .produce()
+                                .inject()
+                                .get()
+                                .registry)
+                .map(found -> new ServerMetrics(metrics, found, names));
     }
 
     /** Registers new series, removes vanished ones, and advances the counters. */

@@ -53,6 +53,7 @@ public final class Administration implements AutoCloseable {
 
     private final LocalNode node;
     private final Platform platform;
+    private final boolean secured;
     private final OpenApi api = new OpenApi();
     private final RequestReader reader;
     private final Handlers handlers;
@@ -70,6 +71,7 @@ public final class Administration implements AutoCloseable {
             List<EffectiveSetting> configuration) {
         this.node = node;
         this.platform = platform;
+        secured = settings.gate().access().secured();
         reader = new RequestReader(api, settings.session().maxFrame());
         history = new MetricHistory(node.metrics(), platform.clock());
         handlers = new Handlers(node).add("getOpenApi", in -> api.document());
@@ -105,6 +107,7 @@ public final class Administration implements AutoCloseable {
     public RestResponse answer(Caller caller, RestRequest request) {
         return guarded(
                 () -> {
+                    checkLogin(caller);
                     OpenApi.Match match = api.match(request.method(), request.path());
                     Inquiry in = handlers.inquiry(caller, reader.read(match, request));
                     in.permissions().limits().charge(1);
@@ -114,6 +117,13 @@ public final class Administration implements AutoCloseable {
                                     ? handlers.run(match.id(), in)
                                     : audited(match.id(), in));
                 });
+    }
+
+    /* The gate gives a caller without a name every right, so this must not depend on the web's filters alone. */
+    private void checkLogin(Caller caller) {
+        if (secured && caller.isAnonymous()) {
+            throw MpregException.of(ErrorCode.NOT_AUTHENTICATED, "the node is secured; log in");
+        }
     }
 
     private Row audited(String operation, Inquiry in) {
@@ -155,6 +165,7 @@ public final class Administration implements AutoCloseable {
     public RestResponse scrape(Caller caller) {
         return guarded(
                 () -> {
+                    checkLogin(caller);
                     Permissions reading = node.gate().permissions(caller);
                     reading.authorize(Action.MONITOR, "monitor.metrics");
                     String text =

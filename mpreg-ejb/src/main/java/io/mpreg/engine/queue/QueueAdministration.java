@@ -6,6 +6,7 @@ import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
@@ -39,11 +40,6 @@ public final class QueueAdministration {
     QueueAdministration(QueueEngine engine, LocalQueues client) {
         this.engine = engine;
         this.client = client;
-    }
-
-    /** Returns whether this node owns or leads a queue. */
-    public boolean holds(String queue) {
-        return engine.find(queue) != null;
     }
 
     public QueueGauges gauges(String queue) {
@@ -133,5 +129,14 @@ public final class QueueAdministration {
     public DeadLetterJob discard(
             String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         return client.redriving(queue, spec, causes).discarding();
+    }
+
+    /** Returns the replicated queues that have no leader now. */
+    public List<String> leaderless() {
+        QueueReplication replication = engine.replication();
+        return replication.names().stream()
+                .filter(name -> replication.leader(name).isEmpty())
+                .sorted()
+                .toList();
     }
 }

@@ -117,4 +117,11 @@ class RestAccessTest extends RestFixture {
                 .doesNotContain("salary");
         assertThat(lines.get(1)).contains("user 'vera'", "deleteQueue", "MPREG-1403");
     }
+
+    @Test
+    void aCallerWithoutANameGetsNothing() {
+        caller = user("", "mpreg-admin");
+        send(401, "GET /queues");
+        assertThat(doors.get("a").scrape(caller).status()).isEqualTo(401);
+    }
 }

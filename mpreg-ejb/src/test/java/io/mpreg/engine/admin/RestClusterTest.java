@@ -128,4 +128,35 @@ class RestClusterTest extends RestFixture {
         pass(100);
         assertThat(only("/queues?filter=q")).containsEntry("ready", 1L);
     }
+
+    @Test
+    void anEntryShowsItsInputsAndThenItsLastInvalidation() {
+        connect(
+                "b",
+                "'op':'cache.put','region':'r','key':'k','value':7,'tags':['t'],'dependsOn':['x']");
+        Row entry = get("/regions/r/entries/k?payload=true");
+        assertThat(entry).containsEntry("node", "b").containsEntry("dependsOn", List.of("r:x"));
+        assertThat(entry.row("payload")).containsEntry("text", "7");
+        assertThat(only("/regions")).containsEntry("entries", 1L);
+        at = "b";
+        send(200, "POST /regions/r/invalidate {'tag':'t'}");
+        at = "c";
+        Row gone = get("/regions/r/entries/k");
+        assertThat(gone).containsEntry("found", false);
+        assertThat(gone.row("lastInvalidation").text("cause")).contains("tag t", "olga");
+    }
+
+    @Test
+    void aReplicatedQueueIsListedOnceAndEvenWithoutItsLeader() {
+        send("PUT /queues/q {'replicas':3}");
+        pass(1_000);
+        assertThat(only("/replicas")).containsEntry("queues", List.of("q"));
+        assertThat(only("/queues").text("node")).isNotEmpty();
+        for (String node : List.of("b", "c")) {
+            doors.get(node).close();
+            nodes.kill(node);
+        }
+        pass(20_000);
+        assertThat(get("/queues")).containsEntry("leaderless", List.of("q"));
+    }
 }

@@ -64,7 +64,9 @@ final class QueueResource {
     private Row list(Inquiry in) {
         Row page = handlers.run("queues", in);
         nameApplications(in, page.rows("items"));
-        return page;
+        return page.with(
+                "leaderless",
+                in.queues().leaderless().stream().filter(in.permissions()::seesQueue).toList());
     }
 
     private Row named(Inquiry in, Row queue) {

@@ -9,12 +9,14 @@ import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.spi.LastInvalidation;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -177,6 +179,25 @@ final class RegionResource {
                                     .sorted()
                                     .toList());
         }
-        return row;
+        return row.with(
+                "lastInvalidation",
+                in.node()
+                        .cache()
+                        .lastInvalidation(region, key)
+                        .map(last -> invalidation(in, last)));
+    }
+
+    private static Row invalidation(Inquiry in, LastInvalidation last) {
+        String actor = in.permissions().oversees() ? last.actor() : "";
+        return new Row()
+                .with(
+                        "cause",
+                        (last.by().toLowerCase(Locale.ROOT) + " " + last.selector()).strip()
+                                + (actor.isEmpty() ? "" : ", by " + actor))
+                .with("source", last.source())
+                .with("actor", actor)
+                .with("at", last.at())
+                .with("node", in.nodeId())
+                .with("correlationId", last.correlationId());
     }
 }
