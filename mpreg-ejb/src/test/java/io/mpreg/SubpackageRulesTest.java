@@ -37,7 +37,9 @@ class SubpackageRulesTest {
                     Map.entry(
                             "pubsub",
                             "cluster cluster.protocol publish durable deliver buffer event backlog store spi"),
-                    Map.entry("queue", "replica live state capacity store spi"),
+                    Map.entry(
+                            "queue",
+                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol replica live state capacity store spi"),
                     Map.entry("rpc", "cluster trigger durable run await provider graph spi"),
                     Map.entry("session", "admin cache queue rpc topic core spi"),
                     Map.entry("topic", "table"),

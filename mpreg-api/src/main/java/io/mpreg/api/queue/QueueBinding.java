@@ -1,7 +1,9 @@
 package io.mpreg.api.queue;
 
+import io.mpreg.api.Guarantee;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The topic patterns that route messages to a queue.
@@ -17,18 +19,41 @@ import java.util.Objects;
  * @param priority the rank when a strategy or limit chooses among queues; higher wins
  * @param weight the share among queues of equal priority, at least 1
  * @param enabled whether the binding is active
+ * @param guarantee the guarantee of the copies that come by this binding, unless their sender has
+ *     chosen one
  * @since 0.1
  */
 public record QueueBinding(
-        String queue, List<String> patterns, int priority, int weight, boolean enabled) {
+        String queue,
+        List<String> patterns,
+        int priority,
+        int weight,
+        boolean enabled,
+        Optional<Guarantee> guarantee) {
 
     public QueueBinding {
         Objects.requireNonNull(queue, "queue");
+        Objects.requireNonNull(guarantee, "guarantee");
         patterns = List.copyOf(patterns);
+    }
+
+    /** Creates a binding without a guarantee. */
+    public QueueBinding(
+            String queue, List<String> patterns, int priority, int weight, boolean enabled) {
+        this(queue, patterns, priority, weight, enabled, Optional.empty());
     }
 
     /** Creates a binding of priority 0 and weight 1. */
     public static QueueBinding of(String queue, String... patterns) {
         return new QueueBinding(queue, List.of(patterns), 0, 1, true);
+    }
+
+    /**
+     * Returns a copy with a guarantee.
+     *
+     * @since 0.2
+     */
+    public QueueBinding guarantee(Guarantee value) {
+        return new QueueBinding(queue, patterns, priority, weight, enabled, Optional.of(value));
     }
 }

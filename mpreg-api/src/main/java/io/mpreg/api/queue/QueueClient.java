@@ -109,7 +109,10 @@ public interface QueueClient {
     /** Sends without waiting. */
     CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message);
 
-    /** Sends one copy to each queue that is bound to the topic. */
+    /**
+     * Sends by the node's strategy, {@code mpreg.queue.strategy}: by default one copy to each queue
+     * that is bound to the topic.
+     */
     default RoutedReceipt sendVia(String topic, @Nullable Object payload) {
         return sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL);
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @param leader the node that serves a replicated queue; otherwise empty
+ * @param leader the node that owns or leads the queue; empty without a cluster
  * @param replicas the nodes that store a replicated queue, the leader included; otherwise empty
  * @since 0.1
  */

@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * @param deliverAt the earliest time of delivery; with a delay as well, the later time applies
  * @param transactions whether an injected client sends it within the caller's transaction; empty
  *     for the client's mode
+ * @param guaranteeSet whether the sender has chosen the guarantee. Otherwise that of the binding or
+ *     {@code mpreg.queue.guarantee} applies
+ * @param park whether the message waits on the disk of the sender's node while its queue has no
+ *     owner, instead of being refused
  * @since 0.1
  */
 public record QueueMessage(
@@ -50,7 +54,9 @@ public record QueueMessage(
         Optional<String> orderingKey,
         int requiredAcks,
         Optional<Instant> deliverAt,
-        Optional<TransactionMode> transactions) {
+        Optional<TransactionMode> transactions,
+        boolean guaranteeSet,
+        boolean park) {
 
     public QueueMessage {
         Objects.requireNonNull(topic, "topic");
@@ -63,6 +69,43 @@ public record QueueMessage(
         Objects.requireNonNull(orderingKey, "orderingKey");
         Objects.requireNonNull(deliverAt, "deliverAt");
         Objects.requireNonNull(transactions, "transactions");
+        guaranteeSet = guaranteeSet || guarantee != Guarantee.AT_LEAST_ONCE;
+    }
+
+    /**
+     * Creates a message that is not parked. Here {@link Guarantee#AT_LEAST_ONCE} stands for the
+     * default guarantee.
+     */
+    public QueueMessage(
+            @Nullable Object payload,
+            Optional<String> topic,
+            Headers headers,
+            Optional<Ulid> messageId,
+            Guarantee guarantee,
+            int priority,
+            Duration delay,
+            Optional<Duration> timeToLive,
+            Optional<String> dedupeId,
+            Optional<String> orderingKey,
+            int requiredAcks,
+            Optional<Instant> deliverAt,
+            Optional<TransactionMode> transactions) {
+        this(
+                payload,
+                topic,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                delay,
+                timeToLive,
+                dedupeId,
+                orderingKey,
+                requiredAcks,
+                deliverAt,
+                transactions,
+                false,
+                false);
     }
 
     /** Creates a message with the client's transaction mode. */
@@ -153,7 +196,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage headers(Headers all) {
@@ -170,7 +215,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage header(String name, String value) {
@@ -196,7 +243,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage guarantee(Guarantee promise) {
@@ -213,7 +262,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                true,
+                park);
     }
 
     public QueueMessage priority(int value) {
@@ -230,7 +281,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage delay(Duration wait) {
@@ -247,7 +300,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage timeToLive(Duration life) {
@@ -264,7 +319,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage dedupeId(String id) {
@@ -281,7 +338,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage orderingKey(String key) {
@@ -298,7 +357,9 @@ public record QueueMessage(
                 Optional.of(key),
                 requiredAcks,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage requiredAcks(int receivers) {
@@ -315,7 +376,9 @@ public record QueueMessage(
                 orderingKey,
                 receivers,
                 deliverAt,
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     public QueueMessage deliverAt(Instant time) {
@@ -332,7 +395,9 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 Optional.of(time),
-                transactions);
+                transactions,
+                guaranteeSet,
+                park);
     }
 
     /**
@@ -353,6 +418,32 @@ public record QueueMessage(
                 orderingKey,
                 requiredAcks,
                 deliverAt,
-                Optional.of(mode));
+                Optional.of(mode),
+                guaranteeSet,
+                park);
+    }
+
+    /**
+     * Returns a copy that is parked, or refused, while its queue has no owner.
+     *
+     * @since 0.2
+     */
+    public QueueMessage park(boolean value) {
+        return new QueueMessage(
+                payload,
+                topic,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                delay,
+                timeToLive,
+                dedupeId,
+                orderingKey,
+                requiredAcks,
+                deliverAt,
+                transactions,
+                guaranteeSet,
+                value);
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.api.queue;
 
 import io.mpreg.api.Ulid;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param strategy the strategy that selected the queues
  * @param awaitsCommit whether the message waits for the commit of the caller's transaction. Its
  *     receivers are not yet known then
+ * @param routingTime the time that the node took to choose the queues
  * @since 0.1
  */
 public record RoutedReceipt(
@@ -23,7 +25,8 @@ public record RoutedReceipt(
         List<String> queues,
         List<String> matchedPatterns,
         SendStrategy strategy,
-        boolean awaitsCommit) {
+        boolean awaitsCommit,
+        Duration routingTime) {
 
     public RoutedReceipt {
         queues = List.copyOf(queues);
@@ -38,5 +41,23 @@ public record RoutedReceipt(
             List<String> matchedPatterns,
             SendStrategy strategy) {
         this(messageId, correlationId, queues, matchedPatterns, strategy, false);
+    }
+
+    /** Creates a receipt without a routing time. */
+    public RoutedReceipt(
+            Ulid messageId,
+            String correlationId,
+            List<String> queues,
+            List<String> matchedPatterns,
+            SendStrategy strategy,
+            boolean awaitsCommit) {
+        this(
+                messageId,
+                correlationId,
+                queues,
+                matchedPatterns,
+                strategy,
+                awaitsCommit,
+                Duration.ZERO);
     }
 }

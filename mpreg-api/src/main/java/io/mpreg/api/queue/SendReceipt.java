@@ -13,6 +13,8 @@ import io.mpreg.api.Ulid;
  * @param durability the durability that the message had when the receipt was issued
  * @param awaitsCommit whether the message waits for the commit of the caller's transaction. The
  *     queue has not yet checked it for duplicates then
+ * @param parked whether the message waits on the disk of the sender's node for its queue's owner,
+ *     which has not yet checked it for duplicates
  * @since 0.1
  */
 public record SendReceipt(
@@ -20,7 +22,18 @@ public record SendReceipt(
         String correlationId,
         boolean duplicate,
         Durability durability,
-        boolean awaitsCommit) {
+        boolean awaitsCommit,
+        boolean parked) {
+
+    /** Creates the receipt of a message that is not parked. */
+    public SendReceipt(
+            Ulid messageId,
+            String correlationId,
+            boolean duplicate,
+            Durability durability,
+            boolean awaitsCommit) {
+        this(messageId, correlationId, duplicate, durability, awaitsCommit, false);
+    }
 
     /** Creates the receipt of a message that waits for no commit. */
     public SendReceipt(

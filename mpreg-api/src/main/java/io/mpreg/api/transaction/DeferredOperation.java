@@ -150,12 +150,23 @@ public sealed interface DeferredOperation {
     }
 
     /** A send to the queues that are bound to a topic. */
-    record SendVia(Ulid id, String topic, QueueMessage message, SendStrategy strategy)
+    record SendVia(
+            Ulid id, String topic, QueueMessage message, SendStrategy strategy, boolean strategySet)
             implements DeferredOperation {
         public SendVia {
             Objects.requireNonNull(id, "id");
             Objects.requireNonNull(strategy, "strategy");
             message = identified(id, message).topic(topic);
+        }
+
+        /** Creates a send whose strategy the sender has chosen. */
+        public SendVia(Ulid id, String topic, QueueMessage message, SendStrategy strategy) {
+            this(id, topic, message, strategy, true);
+        }
+
+        /** Returns a copy that takes the node's default strategy. */
+        public SendVia byDefaultStrategy() {
+            return new SendVia(id, topic, message, SendStrategy.FANOUT_ALL, false);
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.RequestForm;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -109,6 +110,9 @@ public final class DeferredOperations {
                 message.dedupeId(),
                 message.orderingKey(),
                 message.requiredAcks(),
-                message.deliverAt());
+                message.deliverAt(),
+                Optional.empty(),
+                message.guaranteeSet(),
+                false);
     }
 }

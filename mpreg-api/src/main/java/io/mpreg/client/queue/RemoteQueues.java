@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Queues over a connection. */
 public final class RemoteQueues implements QueueClient {
@@ -159,12 +160,21 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public void bind(QueueBinding binding) {
-        ask(
-                on("queue.bind", binding.queue())
-                        .with("patterns", binding.patterns())
-                        .with("priority", binding.priority())
-                        .with("weight", binding.weight())
-                        .with("enabled", binding.enabled()));
+        Fields reply =
+                ask(
+                        on("queue.bind", binding.queue())
+                                .with("patterns", binding.patterns())
+                                .with("priority", binding.priority())
+                                .with("weight", binding.weight())
+                                .with("enabled", binding.enabled())
+                                .with("guarantee", binding.guarantee()));
+        if (binding.guarantee().isPresent() && !reply.has("guarantee")) {
+            throw MpregRequestException.field(
+                    "guarantee",
+                    "the node is too old for it, so queue '"
+                            + binding.queue()
+                            + "' is bound without one; upgrade the node");
+        }
     }
 
     @Override
@@ -223,7 +233,14 @@ public final class RemoteQueues implements QueueClient {
                 reply.ulid("messageId"),
                 reply.text("correlationId", ""),
                 reply.flag("duplicate"),
-                reply.choice("durability", Durability.class, Durability.MEMORY));
+                reply.choice("durability", Durability.class, Durability.MEMORY),
+                false,
+                reply.flag("parked"));
+    }
+
+    @Override
+    public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
+        return routed(ask(via(topic, QueueMessage.of(payload))), SendStrategy.FANOUT_ALL);
     }
 
     @Override
@@ -240,9 +257,12 @@ public final class RemoteQueues implements QueueClient {
     }
 
     private Request via(String topic, QueueMessage message, SendStrategy strategy) {
+        return via(topic, message).with("strategy", strategy.name());
+    }
+
+    private Request via(String topic, QueueMessage message) {
         return message(Request.op("queue.sendVia"), Request.correlated(message))
-                .with("topic", topic)
-                .with("strategy", strategy.name());
+                .with("topic", topic);
     }
 
     private static RoutedReceipt routed(Fields reply, SendStrategy strategy) {
@@ -251,7 +271,9 @@ public final class RemoteQueues implements QueueClient {
                 reply.text("correlationId", ""),
                 reply.texts("queues"),
                 reply.texts("matchedPatterns"),
-                reply.choice("strategy", SendStrategy.class, strategy));
+                reply.choice("strategy", SendStrategy.class, strategy),
+                false,
+                Duration.ofNanos(Math.round(reply.number("routingMs") * 1e6)));
     }
 
     private Request message(Request request, QueueMessage message) {
@@ -259,12 +281,17 @@ public final class RemoteQueues implements QueueClient {
     }
 
     private static Request message(Request request, QueueMessage message, Payload payload) {
+        if (message.park()) {
+            request.with("park", true);
+        }
         return request.with("payload", Payloads.toFrame(payload))
                 .with("topic", message.topic())
                 .unlessEmpty("headers", message.headers().values())
                 .with("correlationId", message.headers().correlationId())
                 .with("messageId", message.messageId())
-                .with("guarantee", message.guarantee().name())
+                .with(
+                        "guarantee",
+                        Optional.of(message.guarantee()).filter(any -> message.guaranteeSet()))
                 .with("priority", message.priority())
                 .millis("delayMs", message.delay())
                 .with("deliverAt", message.deliverAt().map(Instant::toString))

@@ -31,6 +31,7 @@ public final class QueueForm {
     private static final int HAS_TOPIC = 16;
     private static final int HAS_CORRELATION = 1;
     private static final int IS_DUPLICATE = 2;
+    private static final int IS_PARKED = 4;
 
     private static final Guarantee[] GUARANTEES = Guarantee.values();
     private static final Durability[] DURABILITIES = Durability.values();
@@ -70,14 +71,15 @@ public final class QueueForm {
                 && message.deliverAt().isEmpty()
                 && message.dedupeId().isEmpty()
                 && message.orderingKey().isEmpty()
-                && message.requiredAcks() == 1;
+                && message.requiredAcks() == 1
+                && !message.park();
     }
 
     /** Writes a request to send a message that {@link #fits}. */
     public static void send(BinaryWriter out, long id, Addressed addressed) {
         QueueMessage message = addressed.message();
         Payload content = addressed.payload();
-        boolean guaranteed = message.guarantee() != Guarantee.AT_LEAST_ONCE;
+        boolean guaranteed = message.guaranteeSet();
         out.begin(MessageType.SEND)
                 .number(id)
                 .octet(
@@ -126,7 +128,10 @@ public final class QueueForm {
                         Optional.empty(),
                         Optional.empty(),
                         1,
-                        Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        (flags & HAS_GUARANTEE) != 0,
+                        false),
                 payload);
     }
 
@@ -137,7 +142,8 @@ public final class QueueForm {
                 .number(id)
                 .octet(
                         (correlated ? HAS_CORRELATION : 0)
-                                | (receipt.duplicate() ? IS_DUPLICATE : 0))
+                                | (receipt.duplicate() ? IS_DUPLICATE : 0)
+                                | (receipt.parked() ? IS_PARKED : 0))
                 .octet(receipt.durability().ordinal())
                 .ulid(receipt.messageId());
         if (correlated) {
@@ -152,7 +158,13 @@ public final class QueueForm {
         Durability durability = oneOf(DURABILITIES, in.octet(), "durability");
         Ulid id = in.ulid();
         String correlation = (flags & HAS_CORRELATION) != 0 ? in.text() : id.toString();
-        return new SendReceipt(id, correlation, (flags & IS_DUPLICATE) != 0, durability);
+        return new SendReceipt(
+                id,
+                correlation,
+                (flags & IS_DUPLICATE) != 0,
+                durability,
+                false,
+                (flags & IS_PARKED) != 0);
     }
 
     /** Writes a delivery. */

@@ -142,7 +142,9 @@ public final class DeferredForm {
                             operation.id(), ((DeferredOperation.Send) operation).message(), fields);
             case SEND_VIA -> {
                 var routed = (DeferredOperation.SendVia) operation;
-                fields.put("strategy", routed.strategy().name());
+                if (routed.strategySet()) {
+                    fields.put("strategy", routed.strategy().name());
+                }
                 yield describe(routed.id(), routed.message(), fields);
             }
             case INVALIDATE -> {
@@ -178,8 +180,9 @@ public final class DeferredForm {
                 .filter(own -> !own.equals(id))
                 .ifPresent(own -> fields.put("messageId", own.toString()));
         unlessDefault(fields, "headers", message.headers().values(), Map.of());
-        unlessDefault(
-                fields, "guarantee", message.guarantee().name(), Guarantee.AT_LEAST_ONCE.name());
+        if (message.guaranteeSet()) {
+            fields.put("guarantee", message.guarantee().name());
+        }
         unlessDefault(fields, "priority", message.priority(), 0);
         unlessDefault(fields, "requiredAcks", message.requiredAcks(), 1);
         unlessDefault(fields, "delayMs", Millis.of(message.delay()), 0L);
@@ -213,7 +216,8 @@ public final class DeferredForm {
                             id,
                             target,
                             message(fields, payload),
-                            fields.choice("strategy", SendStrategy.class, SendStrategy.FANOUT_ALL));
+                            fields.choice("strategy", SendStrategy.class, SendStrategy.FANOUT_ALL),
+                            fields.has("strategy"));
             case INVALIDATE ->
                     new DeferredOperation.Invalidate(
                             id,
@@ -255,7 +259,10 @@ public final class DeferredForm {
                 requiredAcks(fields),
                 fields.has("deliverAt")
                         ? Optional.of(fields.instant("deliverAt"))
-                        : Optional.empty());
+                        : Optional.empty(),
+                Optional.empty(),
+                fields.has("guarantee"),
+                false);
     }
 
     private static Headers headers(Fields fields) {

@@ -3,12 +3,15 @@ package io.mpreg.ejb.config;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
+import io.mpreg.engine.queue.spi.SendDefaults;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The keys of queues and of the journal that keeps them. */
@@ -52,7 +55,43 @@ final class QueueKeys {
                                 "mpreg.queue.replace-after",
                                 preset.replication().replaceAfter(),
                                 NONE,
-                                YEAR)));
+                                YEAR)),
+                new OwnerSettings(
+                        keys.rules(
+                                "mpreg.queue.park",
+                                List.of(),
+                                "true, false, or patterns of queue names such as 'orders.#, audit'",
+                                QueueKeys::parked),
+                        keys.duration(
+                                "mpreg.queue.owner-wait",
+                                preset.owners().ownerWait(),
+                                Duration.ofSeconds(1),
+                                Duration.ofMinutes(10)),
+                        keys.duration(
+                                "mpreg.queue.hand-over-time",
+                                preset.owners().handOverTime(),
+                                NONE,
+                                Duration.ofSeconds(20))),
+                new SendDefaults(
+                        keys.choice("mpreg.queue.guarantee", preset.sends().guarantee()),
+                        keys.choice("mpreg.queue.strategy", preset.sends().strategy())));
+    }
+
+    private static List<TopicPattern> parked(String text) {
+        String patterns =
+                switch (text.strip().toLowerCase(Locale.ROOT)) {
+                    case "true", "yes", "on" -> "#";
+                    case "false", "no", "off" -> "";
+                    default -> text;
+                };
+        try {
+            return Arrays.stream(patterns.split("[,;\\s]+", -1))
+                    .filter(one -> !one.isEmpty())
+                    .map(TopicPattern::of)
+                    .toList();
+        } catch (MpregRequestException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     private static List<ReplicaSettings.Rule> replicaRules(String text) {

@@ -236,6 +236,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     public void stay() {
         systems.queries().announce(false);
         systems.replicas().stay();
+        systems.queues().stay();
         sessions.resume();
     }
 
@@ -243,6 +244,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.cache().leave();
         systems.queries().announce(true);
         systems.replicas().leave();
+        systems.queues().handOver();
     }
 
     private SessionClient sessionClient(Caller caller) {

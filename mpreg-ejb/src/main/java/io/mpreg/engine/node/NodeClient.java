@@ -7,6 +7,7 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
@@ -83,6 +84,11 @@ final class NodeClient implements SessionClient {
     @Override
     public Optional<Cluster> cluster() {
         return systems.cluster();
+    }
+
+    @Override
+    public SendStrategy sendStrategy() {
+        return systems.queues().strategy();
     }
 
     @Override

@@ -163,6 +163,7 @@ final class Systems implements AutoCloseable {
             replicas = track(new QueueReplicas());
             if (cluster.isPresent()) {
                 replicas.start(queues, cluster.get(), replicaDisk, monitor::gauge);
+                queues.join(cluster.get(), gate, monitor::gauge);
             }
             durables = stores.isPresent() ? stores.get().durables() : durables(settings);
             exchange =
@@ -263,7 +264,7 @@ final class Systems implements AutoCloseable {
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
         rpc.join(members, monitor::gauge);
-        queues.watchNames(members.catalog().names("queue"));
+
         cache.watchNames(members.catalog().names("region"));
         MembershipEvents.register(this, members);
         members.start();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Publications as transactions use them. A transaction stores the copies for this node's queues
+ * Publications as transactions use them. A transaction stores the copies for the bound queues
  * itself, atomically with its other messages.
  *
  * <p><b>Threads.</b> Thread-safe.
@@ -27,7 +27,7 @@ public final class DeferredPublications {
         this.guaranteed = guaranteed;
     }
 
-    /** Checks a publication, and returns the names of this node's queues that get a copy. */
+    /** Checks a publication, and returns the names of the bound queues that get a copy. */
     public Set<String> check(ClientContext context, Publication publication) {
         return guaranteed.check(context, publication);
     }
@@ -38,7 +38,7 @@ public final class DeferredPublications {
     }
 
     /**
-     * Publishes to all receivers except this node's queues, and waits for those that store the
+     * Publishes to all receivers except the bound queues, and waits for those that store the
      * message.
      */
     public void publish(ClientContext context, Publication publication) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.engine.queue.cluster.consume.ForwardedDelivery;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import java.util.ArrayList;
@@ -26,6 +27,11 @@ public final class Acknowledgements {
      *     one cannot be stored
      */
     public static CompletionStage<BitSet> of(List<? extends Delivery<?>> deliveries) {
+        for (int i = 0; i < deliveries.size(); i++) {
+            if (deliveries.get(i) instanceof ForwardedDelivery) {
+                return singly(deliveries);
+            }
+        }
         BitSet all = new BitSet(deliveries.size());
         List<CompletableFuture<Boolean>> under = new ArrayList<>(1);
         LocalConsumer last = null;
@@ -50,6 +56,21 @@ public final class Acknowledgements {
                         ? under.get(0)
                         : CompletableFuture.allOf(under.toArray(CompletableFuture<?>[]::new));
         return last.forApplication(done.thenApply(ignored -> all));
+    }
+
+    /* Acknowledgements for another node gather on their way. */
+    private static CompletionStage<BitSet> singly(List<? extends Delivery<?>> deliveries) {
+        List<CompletableFuture<Boolean>> acks =
+                deliveries.stream().map(one -> one.ack().toCompletableFuture()).toList();
+        return CompletableFuture.allOf(acks.toArray(CompletableFuture<?>[]::new))
+                .thenApply(
+                        all -> {
+                            BitSet settled = new BitSet(acks.size());
+                            for (int i = 0; i < acks.size(); i++) {
+                                settled.set(i, acks.get(i).join());
+                            }
+                            return settled;
+                        });
     }
 
     private static LocalDelivery local(Delivery<?> delivery) {

@@ -1,6 +1,6 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.BindingInterest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,29 +8,43 @@ import java.util.List;
 /**
  * A queue that could get a topic-routed message.
  *
- * @param priority the highest priority of its matching bindings
- * @param weight the weight of that binding
+ * @param binding its matching binding with the highest priority
  * @param patterns all matching patterns
  */
-record CandidateQueue(LiveQueue queue, int priority, int weight, List<String> patterns) {
-
+record CandidateQueue(BindingInterest binding, List<String> patterns) {
     /** The highest priority first, then by name. */
     static final Comparator<CandidateQueue> ORDER =
-            Comparator.comparingInt((CandidateQueue c) -> -c.priority)
-                    .thenComparing(c -> c.queue.name());
+            Comparator.comparingInt(CandidateQueue::priority)
+                    .reversed()
+                    .thenComparing(CandidateQueue::name);
+
+    private static final Comparator<BindingInterest> RANK =
+            Comparator.comparingInt(BindingInterest::priority)
+                    .thenComparingInt(BindingInterest::weight)
+                    .thenComparing(one -> one.guarantee().isPresent())
+                    .thenComparing(BindingInterest::pattern);
 
     CandidateQueue {
         patterns = List.copyOf(patterns);
+    }
+
+    String name() {
+        return binding.queue();
+    }
+
+    int priority() {
+        return binding.priority();
+    }
+
+    int weight() {
+        return binding.weight();
     }
 
     /** Merges another matching binding of the same queue. */
     CandidateQueue with(CandidateQueue other) {
         List<String> all = new ArrayList<>(patterns);
         all.addAll(other.patterns);
-        boolean higher =
-                other.priority > priority || (other.priority == priority && other.weight > weight);
-        return higher
-                ? new CandidateQueue(queue, other.priority, other.weight, all)
-                : new CandidateQueue(queue, priority, weight, all);
+        return new CandidateQueue(
+                RANK.compare(other.binding, binding) > 0 ? other.binding : binding, all);
     }
 }

@@ -83,7 +83,10 @@ final class DeadLetterAdmin {
 
     /** Prepares a redrive, which the caller has to begin. */
     Redrive redrive(RedriveSpec spec, Predicate<DeadLetterCause> causes) {
-        LiveQueue target = spec.to().isPresent() ? engine.get(spec.to().get()) : queue;
+        String to = spec.to().orElse(queue.name());
+        if (!engine.exists(to)) {
+            engine.get(to);
+        }
         double rate = spec.ratePerSecond().orElse(Redrive.UNLIMITED);
         if (!(rate > 0)) {
             throw MpregRequestException.field(
@@ -104,7 +107,7 @@ final class DeadLetterAdmin {
                 chosen.add(dead);
             }
         }
-        return new Redrive(queue, target, chosen, rate);
+        return new Redrive(engine, queue, to, chosen, rate);
     }
 
     private static boolean fits(

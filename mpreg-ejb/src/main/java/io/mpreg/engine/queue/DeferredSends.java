@@ -2,22 +2,26 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
+import io.mpreg.engine.queue.cluster.send.Parking;
 import io.mpreg.engine.queue.live.AtomicSends;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
-import io.mpreg.engine.queue.spi.StoredHead;
-import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredNote;
+import io.mpreg.engine.topic.TopicName;
 import java.lang.System.Logger;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The queues as transactions use them: a send is first checked and given its capacity, and later
  * stored atomically with others. Transactions keep their own records in the same store, as notes.
  *
- * <p>Every message must have its id and an encoded payload.
+ * <p>A message for a queue that is not in this node's store is parked in the same write, and then
+ * forwarded. Every message must have its id and an encoded payload.
  *
  * <p><b>Threads.</b> Thread-safe. Every method may block.
  */
@@ -61,11 +66,15 @@ public final class DeferredSends {
         private final String name;
         private final QueueMessage message;
         private final MessageContent content;
+        private final boolean restored;
 
         /** The queue whose capacity is taken; null if none is. */
         private @Nullable LiveQueue queue;
 
-        private Reservation(String name, QueueMessage message) {
+        private int taken;
+
+        private Reservation(String name, QueueMessage message, boolean restored) {
+            this.restored = restored;
             this.name = name;
             this.message = message;
             this.content =
@@ -83,20 +92,21 @@ public final class DeferredSends {
         /** Gives the room back, unless the message was sent. */
         public void release() {
             if (queue != null) {
-                queue.writer().releaseCapacity(content.size());
+                queue.writer().releaseCapacity(taken);
                 queue = null;
             }
         }
 
-        private Reservation take(@Nullable LiveQueue from, boolean forced) {
-            if (from != null && from != queue) {
+        private Reservation take(@Nullable LiveQueue from, int size, boolean forced) {
+            if (from != null && (from != queue || size != taken)) {
                 release();
                 if (forced) {
-                    from.writer().forceCapacity(content.size());
+                    from.writer().forceCapacity(size);
                 } else {
-                    from.writer().reserveCapacity(content.size());
+                    from.writer().reserveCapacity(size);
                 }
                 queue = from;
+                taken = size;
             }
             return this;
         }
@@ -121,17 +131,59 @@ public final class DeferredSends {
     }
 
     /** Reserves room for a message that has been checked. */
-    public Reservation reserveCopy(String queue, QueueMessage message) {
-        Reservation reservation = new Reservation(queue, message);
+    public Reservation reserveCopy(String queue, QueueMessage given) {
+        QueueMessage message = shared.settings.sends().applyTo(given);
+        SendTerms.of(message, shared);
+        Reservation reservation = new Reservation(queue, message, false);
         // A FIRE_AND_FORGET message never waits in the queue.
-        return message.guarantee() == Guarantee.FIRE_AND_FORGET
-                ? reservation
-                : reservation.take(engine.find(queue), false);
+        LiveQueue destination =
+                message.guarantee() == Guarantee.FIRE_AND_FORGET || !engine.exists(queue)
+                        ? null
+                        : pin(queue);
+        if (destination == null) {
+            return reservation;
+        }
+        try {
+            return reservation.take(destination, reservation.content.size(), false);
+        } finally {
+            destination.unpin();
+        }
+    }
+
+    /**
+     * Returns the copy of a topic-routed message for a queue, with the guarantee of the binding.
+     */
+    public QueueMessage routedCopy(String queue, QueueMessage message) {
+        return message.guaranteeSet()
+                ? message
+                : topics.guarantee(TopicName.of(message.topic().orElseThrow()), queue)
+                        .map(message::guarantee)
+                        .orElse(message);
+    }
+
+    /** Returns the strategy of a send that names none. */
+    public SendStrategy strategy() {
+        return engine.strategy();
+    }
+
+    /**
+     * Pins the queue of this node's store that takes the messages for a name: that queue, or its
+     * parking queue.
+     */
+    private @Nullable LiveQueue pin(String name) {
+        ClusterQueues cluster = engine.clusterOf(name);
+        if (cluster != null) {
+            return cluster.sends.parking().pinDestination(name);
+        }
+        LiveQueue queue = engine.find(name);
+        return queue != null && queue.pin() ? queue : null;
     }
 
     /** Reserves room after a restart, even beyond the limits. */
     public Reservation restore(String queue, QueueMessage message) {
-        return new Reservation(queue, message).take(engine.find(queue), true);
+        Reservation reservation =
+                new Reservation(queue, shared.settings.sends().applyTo(message), true);
+        return reservation.take(engine.find(queue), reservation.content.size(), true);
     }
 
     /**
@@ -142,44 +194,64 @@ public final class DeferredSends {
      * @throws io.mpreg.api.MpregException if nothing was sent; the reservations remain
      */
     public long send(List<Reservation> reservations, byte[] note) {
-        List<AtomicSends.Member> members = reservations.stream().map(this::member).toList();
-        long ref = atomic.send(members, note);
+        Map<String, LiveQueue> pinned = new HashMap<>();
+        long ref;
+        try {
+            ref = atomic.send(reservations.stream().map(one -> member(one, pinned)).toList(), note);
+        } finally {
+            pinned.values().forEach(LiveQueue::unpin);
+        }
         reservations.forEach(sent -> sent.queue = null);
+        ClusterQueues cluster = engine.cluster();
+        if (cluster != null) {
+            cluster.sends.parking().forward(pinned.keySet());
+        }
         return ref;
     }
 
-    private AtomicSends.Member member(Reservation reservation) {
+    private AtomicSends.Member member(Reservation reservation, Map<String, LiveQueue> pinned) {
         QueueMessage message = reservation.message;
-        Ulid id = message.messageId().orElseThrow();
-        LiveQueue queue = engine.find(reservation.name);
-        if (queue != null) {
-            reservation.take(queue, true);
-            return new AtomicSends.Member(
-                    queue,
-                    SendTerms.stamped(
-                            queue,
-                            id,
-                            reservation.content,
-                            SendTerms.of(message, shared),
-                            message.timeToLive().isPresent()),
-                    null);
+        String name = reservation.name;
+        QueueSend send =
+                new QueueSend(
+                        message.messageId().orElseThrow(),
+                        reservation.content,
+                        SendTerms.of(message, shared),
+                        message.timeToLive().isPresent());
+        // After a restart, a queue that this node does not know may be on a node that is still
+        // away.
+        boolean exists = !name.equals(NO_QUEUE) && (reservation.restored || engine.exists(name));
+        LiveQueue queue = exists ? pinned.computeIfAbsent(name, this::pin) : null;
+        if (queue == null) {
+            send = QueueSend.dead(send.id(), send.content(), deadReason(name, send));
+            name = QueueEngineSettings.UNROUTABLE;
+            if (engine.cluster() == null) {
+                engine.create(QueueSpec.named(name), null);
+            }
+            queue = Objects.requireNonNull(pinned.computeIfAbsent(name, this::pin));
         }
-        String reason = TopicSender.unbound(message.topic().orElse(""));
-        if (!reservation.name.equals(NO_QUEUE)) {
-            reason = "queue '" + reservation.name + "' was deleted before the commit";
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "message {0} becomes a dead letter of queue ''{1}'': {2}",
-                    id,
-                    QueueEngineSettings.UNROUTABLE,
-                    reason);
+        if (!queue.name().equals(name)) {
+            send = Parking.wrap(send);
         }
-        LiveQueue unroutable = topics.unroutableQueue();
-        reservation.take(unroutable, true);
-        StoredHead head =
-                new StoredHead(unroutable.number(), id, shared.millis(), DeliveryTerms.PLAIN, 1);
+        reservation.take(queue, send.content().size(), true);
         return new AtomicSends.Member(
-                unroutable, new StoredMessage(head, reservation.content), reason);
+                queue,
+                send.stamped(queue, SendOrigin.HERE),
+                send.deadReason().isEmpty() ? null : send.deadReason());
+    }
+
+    private static String deadReason(String queue, QueueSend send) {
+        if (queue.equals(NO_QUEUE)) {
+            return TopicSender.unbound(send.content().topic().orElse(""));
+        }
+        String reason = "queue '" + queue + "' was deleted before the commit";
+        LOG.log(
+                Logger.Level.WARNING,
+                "message {0} becomes a dead letter of queue ''{1}'': {2}",
+                send.id(),
+                QueueEngineSettings.UNROUTABLE,
+                reason);
+        return reason;
     }
 
     /** Stores notes atomically and returns their references. */

@@ -27,17 +27,19 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.live.QueueWriter;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.topic.TopicName;
@@ -52,7 +54,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,18 +62,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class LocalQueues implements QueueClient {
+sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     private static final Logger LOG = System.getLogger(LocalQueues.class.getName());
     private static final int TIDY_EVERY = 64;
 
-    private final QueueEngine engine;
+    final QueueEngine engine;
     private final QueueContext shared;
     private final TopicSender topicSending;
-    private final ClientContext context;
+    final ClientContext context;
     private final Permissions permissions;
-    private final boolean autoCreate;
-    private final Completions completions;
+    private final SendOptions options;
+    final Completions completions;
     private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
 
     /** Creates a client. Its sends may create a missing queue only if {@code autoCreate} is set. */
@@ -83,12 +84,19 @@ final class LocalQueues implements QueueClient {
             ClientContext context,
             boolean autoCreate) {
         this.engine = engine;
-        this.autoCreate = autoCreate;
+        this.options =
+                new SendOptions(
+                        autoCreate && shared.settings.autoCreate(), context.permissions(), false);
         this.shared = shared;
         this.topicSending = topicSending;
         this.context = context;
         this.permissions = context.permissions();
         this.completions = new Completions(context.callbacks(), shared.batches);
+    }
+
+    /** Creates another client for the same caller. */
+    LocalQueues(LocalQueues like) {
+        this(like.engine, like.shared, like.topicSending, like.context, like.options.creates());
     }
 
     @Override
@@ -113,9 +121,16 @@ final class LocalQueues implements QueueClient {
     }
 
     private void warn(QueueSpec spec) {
-        LiveQueue known = engine.find(spec.name());
+        ClusterQueues members = engine.clusterOf(spec.name());
+        Optional<StoredQueue> known =
+                members == null
+                        ? Optional.ofNullable(engine.find(spec.name())).map(LiveQueue::definition)
+                        : members.directory.definition(spec.name());
+        // A definition does not tell the number of replicas.
+        int replicas = engine.replication().exists(spec.name()) ? spec.replicas().orElse(1) : 1;
         Map<String, QueueSpec.Difference> other =
-                known == null ? Map.of() : spec.differences(known.settings());
+                known.map(queue -> spec.differences(queue.settings().withReplicas(replicas)))
+                        .orElse(Map.of());
         if (!other.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
@@ -134,7 +149,10 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public long purge(String queue) {
-        return own(queue).call(QueueState::purge);
+        LiveQueue live = own(queue);
+        long purged = live.call(QueueState::purge);
+        live.shared().store.awaitReplicas();
+        return purged;
     }
 
     @Override
@@ -159,7 +177,17 @@ final class LocalQueues implements QueueClient {
             permissions.authorize(Action.BROWSE, queue);
         }
         return Optional.ofNullable(engine.find(queue))
-                .map(found -> new QueueInspector(found).info());
+                .map(
+                        found ->
+                                new QueueInspector(found)
+                                        .info(
+                                                Optional.ofNullable(engine.cluster())
+                                                        .map(
+                                                                members ->
+                                                                        members.context
+                                                                                .cluster()
+                                                                                .self()
+                                                                                .node())));
     }
 
     @Override
@@ -176,23 +204,30 @@ final class LocalQueues implements QueueClient {
                                 && known.bindings().has(binding)
                         ? known
                         : own(binding.queue());
+        boolean changes = !queue.bindings().has(binding);
         queue.bindings().bind(binding);
         queue.save();
         shared.router.awaitAnnounced();
+        if (changes) {
+            shared.events.bound(binding, context.caller());
+        }
     }
 
     @Override
     public int unbind(String queue, List<String> patterns) {
         LiveQueue bound = own(queue);
-        int removed = bound.bindings().unbind(patterns.stream().map(TopicPattern::of).toList());
-        if (removed > 0) {
+        List<String> removed =
+                bound.bindings().unbind(patterns.stream().map(TopicPattern::of).toList());
+        if (!removed.isEmpty()) {
             bound.save();
+            shared.events.unbound(queue, removed, context.caller());
         }
-        return removed;
+        return removed.size();
     }
 
     @Override
-    public SendReceipt send(String queue, QueueMessage message) {
+    public SendReceipt send(String queue, QueueMessage given) {
+        QueueMessage message = withDefaults(given);
         authorizeSend(queue);
         RefusedStage<SendReceipt> refused = refusal(queue, message);
         if (refused != null) {
@@ -200,34 +235,41 @@ final class LocalQueues implements QueueClient {
         }
         CompletableFuture<SendReceipt> outcome;
         try {
-            outcome = begin(queue, message, QueueWriter::sendAndDrive);
+            outcome = begin(queue, message, true);
         } catch (MpregLimitException e) {
             throw StoreWait.withCallerTrace(e);
         }
-        return StoreWait.await(outcome);
+        return engine.await(outcome);
     }
 
     @Override
-    public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
+    public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage given) {
+        QueueMessage message = withDefaults(given);
         try {
             authorizeSend(queue);
             RefusedStage<SendReceipt> refused = refusal(queue, message);
             if (refused != null) {
                 return refused;
             }
-            return completions.forApplication(begin(queue, message, QueueWriter::send));
+            return completions.forApplication(begin(queue, message, false));
         } catch (MpregException e) {
             return new RefusedStage<>(e);
         }
     }
 
     @Override
+    public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
+        return sendVia(topic, QueueMessage.of(payload), engine.strategy());
+    }
+
+    @Override
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
+        topicSending.awaitBindings(topic);
         CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
         if (!outcome.isDone()) {
             shared.store.drive();
         }
-        return StoreWait.await(outcome);
+        return engine.await(outcome);
     }
 
     @Override
@@ -252,8 +294,14 @@ final class LocalQueues implements QueueClient {
                 .ifPresent(name -> SendTerms.text("group", name));
         admit(spec.queue());
         permissions.authorizeRead(Action.CONSUME, spec.queue());
+        @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
+        DeliveryListener<Object> any = (DeliveryListener) listener;
+        return attach(spec, spec.id().orElseGet(() -> shared.ulids.next().toString()), type, any);
+    }
+
+    /** Starts a consumer that has passed the checks, in the place of one with the same id. */
+    Consumer attach(ConsumerSpec spec, String id, Type type, DeliveryListener<Object> listener) {
         LiveQueue queue = engine.get(spec.queue());
-        String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
         LocalConsumer replaced = consumers.get(id);
         if (replaced != null) {
             // A refused request must leave the working consumer alone.
@@ -264,10 +312,10 @@ final class LocalQueues implements QueueClient {
                                             spec.group().orElse(""), spec.exclusive(), replaced));
         }
         end(consumers.remove(id));
-        @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
-        DeliveryListener<Object> any = (DeliveryListener) listener;
+
         LocalConsumer consumer =
-                queue.attach(spec, id, new LocalConsumer.Client(context, completions), type, any);
+                queue.attach(
+                        spec, id, new LocalConsumer.Client(context, completions), type, listener);
         end(consumers.put(id, consumer));
         if (consumers.size() % TIDY_EVERY == 0) {
             consumers.values().removeIf(LocalConsumer::isGone);
@@ -336,7 +384,10 @@ final class LocalQueues implements QueueClient {
 
     @Override
     public long purgeDeadLetters(String queue) {
-        return new DeadLetterAdmin(engine, own(queue)).purge();
+        LiveQueue live = own(queue);
+        long purged = new DeadLetterAdmin(engine, live).purge();
+        live.shared().store.awaitReplicas();
+        return purged;
     }
 
     private void admit(String queue) {
@@ -371,28 +422,40 @@ final class LocalQueues implements QueueClient {
 
     private @Nullable RefusedStage<SendReceipt> refusal(String name, QueueMessage message) {
         LiveQueue known = engine.find(name);
-        return known == null ? null : known.writer().refusal(message.guarantee());
+        return known == null || known.isLeaving()
+                ? null
+                : known.writer().refusal(message.guarantee());
     }
 
     /*
      * Starts a send that has passed the gate and the early capacity check.
      */
-    private CompletableFuture<SendReceipt> begin(
-            String name,
-            QueueMessage message,
-            BiFunction<QueueWriter, StoredMessage, CompletableFuture<SendReceipt>> sending) {
+    private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
         DeliveryTerms terms = SendTerms.of(message, shared);
-        MessageContent content = content(message.topic(), message);
-        LiveQueue queue = autoCreate ? engine.getOrCreate(name, permissions) : engine.get(name);
-        boolean ownLife = message.timeToLive().isPresent();
-        return sending.apply(
-                queue.writer(), SendTerms.stamped(queue, id(message), content, terms, ownLife));
+        QueueSend send =
+                new QueueSend(
+                        id(message),
+                        content(message.topic(), message),
+                        terms,
+                        message.timeToLive().isPresent());
+        return engine.send(
+                name,
+                send,
+                message.park() ? new SendOptions(options.creates(), permissions, true) : options,
+                drive);
+    }
+
+    /* The node's own messages do not depend on a default that is meant for applications. */
+    private QueueMessage withDefaults(QueueMessage message) {
+        return context.caller().origin() == Caller.Origin.NODE
+                ? message
+                : shared.settings.sends().applyTo(message);
     }
 
     private CompletableFuture<RoutedReceipt> route(
             String topic, QueueMessage message, SendStrategy strategy) {
         permissions.authorize(Action.SEND, topic);
-        DeliveryTerms terms = SendTerms.of(message, shared);
+        DeliveryTerms terms = SendTerms.of(withDefaults(message), shared);
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
         boolean ownLife = message.timeToLive().isPresent();
@@ -401,10 +464,17 @@ final class LocalQueues implements QueueClient {
                 strategy,
                 content,
                 id,
-                queue -> {
-                    permissions.authorizeUnlessDenied(Action.SEND, queue.name());
-                    return queue.writer()
-                            .send(SendTerms.stamped(queue, id, content, terms, ownLife));
+                (queue, guarantee) -> {
+                    permissions.authorizeUnlessDenied(Action.SEND, queue);
+                    DeliveryTerms bound =
+                            guarantee.isEmpty() || message.guaranteeSet()
+                                    ? terms
+                                    : SendTerms.of(message.guarantee(guarantee.get()), shared);
+                    return engine.send(
+                            queue,
+                            new QueueSend(id, content, bound, ownLife),
+                            message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
+                            false);
                 });
     }
 
@@ -413,7 +483,7 @@ final class LocalQueues implements QueueClient {
         authorizeSend(queue);
         SendTerms.of(message, shared);
         content(message.topic(), message);
-        engine.getOrCreate(queue, permissions);
+        engine.require(queue, permissions);
     }
 
     /** Makes the checks of a send on the message's topic, and returns the chosen queues. */

@@ -2,53 +2,62 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.QueueReplication;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues of one node.
+ * The queues of one node, and its way to those of its cluster.
  *
  * <p><b>Threads.</b> Thread-safe.
  *
@@ -57,14 +66,12 @@ import org.jspecify.annotations.Nullable;
 public final class QueueEngine implements AutoCloseable {
 
     private final QueueContext shared;
-    private final ConcurrentMap<String, LiveQueue> queues = new ConcurrentHashMap<>();
-    private final ReentrantLock creationLock = new ReentrantLock();
+    private final OwnQueues queues;
     private final TopicSender topicSending;
     private final DeferredSends deferred;
-    private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
+
     private volatile QueueReplication replication = QueueReplication.NONE;
-    private int numbers;
-    private volatile boolean closed;
+    private volatile @Nullable ClusterQueues cluster;
 
     /**
      * Recovers the queues from the store.
@@ -97,9 +104,7 @@ public final class QueueEngine implements AutoCloseable {
         QueueRecovery recovered = new QueueRecovery(shared);
         shared.store.batchCallbacksWith(shared.batches::during);
         shared.store.recover(recovered);
-        queues.putAll(recovered.queues());
-        shared.account.add(queues.size() * LiveQueue.BYTES);
-        numbers = recovered.highestNumber();
+        queues = new OwnQueues(shared, recovered);
         deferred = new DeferredSends(this, shared, topicSending, recovered.notes());
     }
 
@@ -109,7 +114,12 @@ public final class QueueEngine implements AutoCloseable {
 
     /** Creates a client with its own scope of consumer ids. */
     public QueueClient client(ClientContext context) {
-        return new LocalQueues(this, shared, topicSending, context, true);
+        return client(context, true);
+    }
+
+    private LocalQueues client(ClientContext context, boolean autoCreate) {
+        LocalQueues local = new LocalQueues(this, shared, topicSending, context, autoCreate);
+        return cluster == null ? local : new ClusterQueueClient(cluster, local);
     }
 
     /** Adds the replicated queues of a cluster. */
@@ -153,15 +163,20 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the figures of the queues that this node owns or leads, by name. */
     public Map<String, QueueGauges> gauges() {
         Map<String, QueueGauges> all = new TreeMap<>();
-        Stream.concat(queues.values().stream(), replication.all().stream())
+        Stream.concat(queues.all().stream(), replication.all().stream())
                 .forEach(queue -> all.put(queue.name(), queue.call(QueueState::gauges)));
         return all;
     }
 
     /** Reports the deliveries at work in the queues that this node serves. */
     public void activities(Consumer<Activity> sink) {
-        ActiveDeliveries.report(queues.values(), sink);
+        ActiveDeliveries.report(queues.all(), sink);
         ActiveDeliveries.report(replication.all(), sink);
+    }
+
+    /** Returns the strategy of a topic-routed send that names none. */
+    public SendStrategy strategy() {
+        return shared.settings.sends().strategy();
     }
 
     /** Returns the sends that wait for a commit. */
@@ -171,7 +186,7 @@ public final class QueueEngine implements AutoCloseable {
 
     /** Creates a client whose sends never create a queue. */
     public QueueClient existing(ClientContext context) {
-        return new LocalQueues(this, shared, topicSending, context, false);
+        return client(context, false);
     }
 
     /**
@@ -180,35 +195,38 @@ public final class QueueEngine implements AutoCloseable {
      */
     @Override
     public void close() {
-        creationLock.lock();
         try {
-            if (closed) {
-                return;
+            if (cluster != null) {
+                cluster.close();
             }
-            closed = true;
         } finally {
-            creationLock.unlock();
+            queues.close();
         }
-        queues.values().forEach(LiveQueue::close);
-        for (LiveQueue queue : queues.values()) {
-            for (LocalConsumer consumer : queue.consumers()) {
-                consumer.end(ConsumerEnd.STOPPED);
-                // Unsettled messages are redelivered after the next start.
-                consumer.end(ConsumerEnd.LOST);
-            }
-        }
-        shared.store.close();
     }
 
     @Nullable LiveQueue find(String name) {
-        checkOpen();
+        queues.checkOpen();
         LiveQueue led = replication.find(name);
-        return led != null ? led : queues.get(name);
+        return led != null ? led : queues.find(name);
     }
 
     /** Visits the waiting messages of a queue until {@code each} returns false. */
     public void visit(String queue, Predicate<? super WaitingMessage> each) {
-        new QueueInspector(get(queue)).browse(Integer.MAX_VALUE, BrowsePosition.START, each);
+        ClusterQueues members = clusterOf(queue);
+        if (members == null) {
+            new QueueInspector(get(queue)).browse(Integer.MAX_VALUE, BrowsePosition.START, each);
+        } else {
+            client(
+                            new ClientContext(
+                                    Caller.NODE,
+                                    Codecs.plain(),
+                                    members.context.gate(),
+                                    Runnable::run),
+                            false)
+                    .browse(
+                            new QueuePages.Page(queue, Integer.MAX_VALUE, Optional.empty()),
+                            each::test);
+        }
     }
 
     /** Returns a queue, or throws if it does not exist. */
@@ -225,41 +243,142 @@ public final class QueueEngine implements AutoCloseable {
         return queue;
     }
 
-    /** Returns a queue, and creates it first if it is missing and the settings allow that. */
-    LiveQueue getOrCreate(String name, Permissions by) {
-        LiveQueue queue = find(name);
-        if (queue == null && shared.settings.autoCreate()) {
-            create(name, shared.settings.queue().withReplicas(replicas(QueueSpec.named(name))), by);
-            queue = find(name);
+    /** Checks that a queue exists on any node, and creates it first if the settings allow that. */
+    void require(String name, Permissions by) {
+        if (exists(name)) {
+            return;
         }
-        return queue == null ? get(name) : queue;
+        if (shared.settings.autoCreate()) {
+            create(QueueSpec.named(name), by);
+            return;
+        }
+        awaitDirectory();
+        if (!exists(name)) {
+            get(name);
+        }
     }
 
     /**
-     * Reports the name of each present and new queue with true, and of each deleted one with false.
+     * Makes the queues those of a cluster. Call it once: after {@link #replicateWith}, before there
+     * are clients, and before the cluster starts.
      */
-    public void watchNames(BiConsumer<String, Boolean> watcher) {
-        creationLock.lock();
-        try {
-            nameWatcher = watcher;
-            queues.keySet().forEach(name -> watcher.accept(name, true));
-        } finally {
-            creationLock.unlock();
+    public void join(
+            Cluster members, Gate gate, BiConsumer<String, Supplier<? extends Number>> metrics) {
+        queues.join(members.catalog().names("queue"));
+        ClusterQueues joined =
+                new ClusterQueues(
+                        new OwnerContext(
+                                members,
+                                shared,
+                                new EngineHost(this, queues),
+                                gate,
+                                shared.memory.account("queue forwarding")),
+                        (caller, operation, queue, argument) ->
+                                OwnerOperation.named(operation)
+                                        .answer(
+                                                new LocalQueues(
+                                                        this, shared, topicSending, caller, false),
+                                                members.catalog(),
+                                                queue,
+                                                argument));
+        joined.metrics(metrics);
+        cluster = joined;
+    }
+
+    /**
+     * Gives this node's queues to the other members, and takes none of theirs. It blocks for a
+     * bounded time.
+     */
+    public void handOver() {
+        if (cluster != null) {
+            cluster.handOver();
+        }
+    }
+
+    /** Takes the queues of other members again after {@link #handOver}. */
+    public void stay() {
+        if (cluster != null) {
+            cluster.directory.hosts().leaving(false);
+        }
+    }
+
+    @Nullable ClusterQueues cluster() {
+        return cluster;
+    }
+
+    /**
+     * Returns the cluster; null if there is none, or if the name is that of a queue that each node
+     * has for itself.
+     */
+    @Nullable ClusterQueues clusterOf(String name) {
+        queues.checkOpen();
+        ClusterQueues members = cluster;
+        return members != null && members.directory.isShared(name) ? members : null;
+    }
+
+    /** Returns whether this or any other node has a queue. */
+    boolean exists(String name) {
+        return find(name) != null || (cluster != null && cluster.directory.names().contains(name));
+    }
+
+    /**
+     * Starts a send to a queue on any node.
+     *
+     * @param drive true for a blocking caller, whose thread may do the write
+     */
+    CompletableFuture<SendReceipt> send(
+            String name, QueueSend send, SendOptions options, boolean drive) {
+        ClusterQueues members = clusterOf(name);
+        if (members != null) {
+            return members.sends.send(name, send, options, drive);
+        }
+        LiveQueue queue = find(name);
+        if (queue == null && options.creates()) {
+            create(QueueSpec.named(name), options.sender());
+            return send(name, send, SendOptions.PLAIN, drive);
+        }
+        return send.writeTo(queue == null ? get(name) : queue, SendOrigin.HERE, drive);
+    }
+
+    /** Waits for a send, which may depend on other nodes. */
+    <T> T await(CompletableFuture<T> sent) {
+        ClusterQueues members = cluster;
+        return members == null || sent.isDone() || members.sends.isIdle()
+                ? StoreWait.await(sent)
+                : members.context.await(sent);
+    }
+
+    /** Waits until this node knows the queues of the others. */
+    void awaitDirectory() {
+        if (cluster != null) {
+            cluster.context.await(cluster.directory.hosts().settled());
         }
     }
 
     List<String> names() {
-        checkOpen();
-        return queues.keySet().stream().sorted().toList();
+        queues.checkOpen();
+        return Stream.concat(
+                        queues.all().stream().map(LiveQueue::name),
+                        cluster == null ? Stream.empty() : cluster.directory.names().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     boolean create(QueueSpec spec, @Nullable Permissions by) {
-        QueueArguments.check(spec.name());
-        return create(
-                spec.name(),
-                QueueArguments.settings(spec, shared.settings.queue())
-                        .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec)),
-                by);
+        String name = spec.name();
+        QueueArguments.check(name);
+        QueueSettings settings = settings(spec, by);
+        ClusterQueues members = clusterOf(name);
+        return members == null
+                ? createHere(name, settings, by)
+                : members.creation.create(name, () -> createHere(name, settings, by));
+    }
+
+    /** Returns the settings of a new queue. Its maker is null if it is the node. */
+    QueueSettings settings(QueueSpec spec, @Nullable Permissions by) {
+        return QueueArguments.settings(spec, shared.settings.queue())
+                .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec));
     }
 
     private boolean createReplicated(
@@ -279,90 +398,21 @@ public final class QueueEngine implements AutoCloseable {
         return replication.create(name, settings, by == null ? "" : by.caller().owner());
     }
 
-    /* The maker is null if it is the node. */
-    private boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
-        QueueArguments.check(name);
+    /** Creates a queue without asking the cluster's arbiter. */
+    boolean createHere(String name, QueueSettings settings, @Nullable Permissions by) {
         if (replication.exists(name)) {
             return false;
         }
         if (settings.replicas() > 1) {
             return createReplicated(name, settings, by);
         }
-        creationLock.lock();
-        try {
-            checkOpen();
-            if (queues.containsKey(name)) {
-                return false;
-            }
-            if (queues.size() >= shared.settings.maxQueues()) {
-                throw MpregLimitException.of(
-                        "this node has "
-                                + shared.settings.maxQueues()
-                                + " queues, which is the limit (mpreg.queue.max-queues); delete one"
-                                + " or raise the limit",
-                        shared.settings.maxQueues());
-            }
-            if (by != null) {
-                by.authorizeUnlessDenied(Action.ADMINISTER, name);
-                by.limits()
-                        .checkShare(
-                                UserLimits.Resource.QUEUES,
-                                shared.settings.maxQueues(),
-                                queues.values(),
-                                LiveQueue::owner);
-            }
-            if (!shared.account.reserve(LiveQueue.BYTES)) {
-                throw shared.memory.refusal("queue '" + name + "'");
-            }
-            LiveQueue queue;
-            try {
-                queue =
-                        LiveQueue.create(
-                                shared,
-                                numbers + 1,
-                                name,
-                                settings,
-                                by == null ? "" : by.caller().owner());
-            } catch (MpregException e) {
-                shared.account.release(LiveQueue.BYTES);
-                throw e;
-            }
-            numbers++;
-            queues.put(name, queue);
-            nameWatcher.accept(name, true);
-            return true;
-        } finally {
-            creationLock.unlock();
-        }
+        return queues.create(
+                StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner())
+                        .placed(0, cluster == null ? 0 : shared.millis(), ""),
+                by);
     }
 
     boolean delete(String name) {
-        if (replication.delete(name)) {
-            return true;
-        }
-        LiveQueue queue;
-        creationLock.lock();
-        try {
-            checkOpen();
-            queue = queues.remove(name);
-            if (queue == null) {
-                return false;
-            }
-            nameWatcher.accept(name, false);
-            queue.close();
-        } finally {
-            creationLock.unlock();
-        }
-        List<LocalConsumer> consumers = queue.consumers();
-        consumers.forEach(LocalConsumer::deleted);
-        shared.account.release(LiveQueue.BYTES);
-        shared.store.drop(queue.number(), queue.call(QueueState::delete));
-        return true;
-    }
-
-    private void checkOpen() {
-        if (closed) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
-        }
+        return replication.delete(name) || queues.delete(name);
     }
 }

@@ -26,7 +26,7 @@ public final class QueueInspector {
         this.queue = queue;
     }
 
-    QueueInfo info() {
+    QueueInfo info(Optional<String> node) {
         List<String> replicas = queue.shared().store.replicas();
         return queue.call(
                 state ->
@@ -35,7 +35,7 @@ public final class QueueInspector {
                                 queue.settings(),
                                 state.stats(),
                                 state.groups().isPaused(),
-                                replicas.stream().findFirst(),
+                                node,
                                 replicas.stream().sorted().toList()));
     }
 

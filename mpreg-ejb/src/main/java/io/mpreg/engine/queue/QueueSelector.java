@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.topic.TopicName;
@@ -21,6 +22,7 @@ final class QueueSelector {
     /** The queue that last got a topic stays preferred until it is busier by this factor. */
     private static final double AFFINITY = 1.1;
 
+    private final QueueEngine engine;
     private final RandomGenerator random;
     private final Map<TopicName, Last> lasts =
             new LinkedHashMap<>(16, 0.75f, true) {
@@ -32,17 +34,19 @@ final class QueueSelector {
                 }
             };
 
-    QueueSelector(QueueContext shared) {
+    QueueSelector(QueueEngine engine, QueueContext shared) {
+        this.engine = engine;
         this.random = shared.random;
     }
 
     /**
      * Returns the queues that get the message.
      *
-     * @param candidates at least one, with the highest priority first
+     * @param bound at least one, with the highest priority first
      */
-    List<CandidateQueue> of(
-            List<CandidateQueue> candidates, SendStrategy strategy, TopicName topic) {
+    List<CandidateQueue> of(List<CandidateQueue> bound, SendStrategy strategy, TopicName topic) {
+        List<CandidateQueue> candidates =
+                strategy == SendStrategy.FANOUT_ALL ? bound : available(bound);
         return switch (strategy) {
             case FANOUT_ALL -> candidates;
             case ROUND_ROBIN -> List.of(next(candidates, topic));
@@ -50,6 +54,29 @@ final class QueueSelector {
             case LOAD_BALANCED -> List.of(leastBusy(candidates, topic));
             case RANDOM_SELECTION -> List.of(weighted(candidates));
         };
+    }
+
+    /** Leaves out the queues that have no owner now, unless none has one. */
+    private List<CandidateQueue> available(List<CandidateQueue> all) {
+        ClusterQueues cluster = engine.cluster();
+        List<CandidateQueue> served =
+                cluster == null
+                        ? all
+                        : all.stream()
+                                .filter(one -> cluster.directory.locate(one.name()).owner() != null)
+                                .toList();
+        return served.isEmpty() ? all : served;
+    }
+
+    private double drainTime(String name) {
+        LiveQueue queue = engine.find(name);
+        ClusterQueues cluster = engine.cluster();
+        if (cluster != null && (queue == null || queue.settings().replicas() > 1)) {
+            return cluster.loads.drainTime(name);
+        }
+        return queue == null
+                ? Double.MAX_VALUE
+                : LiveQueue.drainTime(queue.load(), queue.rate().perSecond());
     }
 
     private CandidateQueue next(List<CandidateQueue> candidates, TopicName topic) {
@@ -85,16 +112,14 @@ final class QueueSelector {
             CandidateQueue best = candidates.get(0);
             double least = Double.MAX_VALUE;
             for (CandidateQueue candidate : candidates) {
-                LiveQueue queue = candidate.queue();
-                double busy = queue.load() + 1.0;
-                busy /= 1 + queue.rate().perSecond();
-                busy /= queue.name().equals(last.queue) ? AFFINITY : 1;
+                double busy = drainTime(candidate.name());
+                busy /= candidate.name().equals(last.queue) ? AFFINITY : 1;
                 if (busy < least) {
                     least = busy;
                     best = candidate;
                 }
             }
-            last.queue = best.queue().name();
+            last.queue = best.name();
             return best;
         }
     }

@@ -3,8 +3,11 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -38,7 +41,8 @@ final class Redrive implements Runnable, DeadLetterJob {
     private static final long MIN_WAIT_NANOS = 5_000_000;
 
     private final LiveQueue queue;
-    private final LiveQueue target;
+    private final QueueEngine engine;
+    private final String to;
     private final QueueContext shared;
     private final List<DeadLetters.Dead> all;
     private final double perSecond;
@@ -50,9 +54,15 @@ final class Redrive implements Runnable, DeadLetterJob {
     private volatile boolean cancelled;
     private volatile @Nullable MpregException failure;
 
-    Redrive(LiveQueue queue, LiveQueue target, List<DeadLetters.Dead> all, double perSecond) {
+    Redrive(
+            QueueEngine engine,
+            LiveQueue queue,
+            String to,
+            List<DeadLetters.Dead> all,
+            double perSecond) {
         this.queue = queue;
-        this.target = target;
+        this.engine = engine;
+        this.to = to;
         this.shared = queue.shared();
         this.all = all;
         this.perSecond = perSecond;
@@ -110,9 +120,17 @@ final class Redrive implements Runnable, DeadLetterJob {
                 shared.platform.timers().schedule(Duration.ofNanos(wait), this::again);
                 return;
             }
+            // A dead letter that is under way is in no queue, so a move has to wait for it.
+            if (!queue.pin()) {
+                failure =
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "queue '" + queue.name() + "' moves to another node; try again");
+                break;
+            }
             List<Resend> moving = some(all.subList(begun, begun + count));
             begun += count;
-            target.shared().store.drive();
+            shared.store.drive();
             CompletableFuture<Void> stored =
                     CompletableFuture.allOf(
                             moving.stream()
@@ -122,11 +140,13 @@ final class Redrive implements Runnable, DeadLetterJob {
                 stored.whenComplete(
                         (ok, failed) -> {
                             moving.forEach(this::finish);
+                            queue.unpin();
                             again();
                         });
                 return;
             }
             moving.forEach(this::finish);
+            queue.unpin();
         }
         if (done() == 0 && failure != null) {
             outcome.completeExceptionally(failure);
@@ -175,23 +195,56 @@ final class Redrive implements Runnable, DeadLetterJob {
     }
 
     private CompletableFuture<SendReceipt> send(Copy copy) {
+        if (to.equals(queue.name())) {
+            return resend(copy, queue);
+        }
+        ClusterQueues cluster = engine.clusterOf(to);
+        if (cluster == null) {
+            return resend(copy, engine.get(to));
+        }
+        LiveQueue own = cluster.directory.pinOwn(to);
+        if (own != null) {
+            return own.unpinAfter(() -> resend(copy, own));
+        }
+        // A due time keeps the target's delay from applying.
+        QueueSend send =
+                new QueueSend(
+                        copy.id(),
+                        queue.read(copy.ref()),
+                        terms(copy, shared.millis(), DeliveryTerms.NEVER),
+                        false,
+                        true,
+                        "");
+        return engine.send(to, send, SendOptions.PLAIN, false)
+                .thenApply(
+                        receipt -> {
+                            queue.run(state -> state.discardDead(copy));
+                            return receipt;
+                        });
+    }
+
+    private static DeliveryTerms terms(Copy copy, long due, long expires) {
+        DeliveryTerms terms = copy.terms();
+        return new DeliveryTerms(
+                        terms.guarantee(),
+                        terms.priority(),
+                        due,
+                        expires,
+                        terms.orderingKey(),
+                        terms.dedupeId(),
+                        terms.requiredAcks())
+                .canonical();
+    }
+
+    private CompletableFuture<SendReceipt> resend(Copy copy, LiveQueue target) {
         MessageContent content = queue.read(copy.ref());
         long now = queue.shared().millis();
-        DeliveryTerms terms = copy.terms();
+
         long expires = DeliveryTerms.NEVER;
         if (target.settings().timeToLive().isPresent()) {
             expires = Deadlines.after(now, target.settings().timeToLive().get());
         }
-        DeliveryTerms again =
-                new DeliveryTerms(
-                                terms.guarantee(),
-                                terms.priority(),
-                                0,
-                                expires,
-                                terms.orderingKey(),
-                                terms.dedupeId(),
-                                terms.requiredAcks())
-                        .canonical();
+        DeliveryTerms again = terms(copy, 0, expires);
         // A copy that returns to its own queue goes only to its own group.
         boolean home = target == queue && copy.group() >= 0;
         long groups = home ? 1L << copy.group() : target.receivers();

@@ -2,15 +2,10 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
-import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.StoredHead;
-import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.time.Deadlines;
 
 /** Validates the options of a send and turns them into the stored terms. */
@@ -54,21 +49,6 @@ final class SendTerms {
                         message.dedupeId(),
                         message.requiredAcks())
                 .canonical();
-    }
-
-    /*
-     * Adds the send time, the consumer groups and the queue's defaults to a message.
-     */
-    static StoredMessage stamped(
-            LiveQueue queue,
-            Ulid id,
-            MessageContent content,
-            DeliveryTerms terms,
-            boolean ownLife) {
-        long now = queue.shared().millis();
-        DeliveryTerms timed = terms.in(queue.settings(), now, ownLife);
-        StoredHead head = new StoredHead(queue.number(), id, now, timed, queue.receivers());
-        return new StoredMessage(head, content);
     }
 
     static void text(String field, String text) {

@@ -2,6 +2,8 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.engine.queue.cluster.consume.ForwardedDelivery;
+import io.mpreg.engine.queue.cluster.consume.RoamingConsumer;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.state.ConsumerEnd;
@@ -23,6 +25,8 @@ public final class SessionConsumers {
     public static void lost(Consumer consumer) {
         if (consumer instanceof LocalConsumer known) {
             known.end(ConsumerEnd.LOST);
+        } else if (consumer instanceof RoamingConsumer roaming) {
+            roaming.end(ConsumerEnd.LOST);
         } else {
             consumer.close();
         }
@@ -39,6 +43,8 @@ public final class SessionConsumers {
 
     /** Returns whether a delivery of this node was settled or has timed out. */
     public static boolean isSettled(Delivery<?> delivery) {
-        return delivery instanceof LocalDelivery known && known.isSettled();
+        return delivery instanceof ForwardedDelivery forwarded
+                ? forwarded.isSettled()
+                : delivery instanceof LocalDelivery known && known.isSettled();
     }
 }

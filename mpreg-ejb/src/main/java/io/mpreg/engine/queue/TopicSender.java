@@ -1,20 +1,23 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
+import io.mpreg.engine.queue.cluster.directory.QueueHosts;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.BindingInterest;
-import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueEvents;
+import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.MessageKind;
@@ -26,11 +29,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends to the queues that are bound to a topic.
@@ -52,7 +56,7 @@ final class TopicSender {
     TopicSender(QueueEngine engine, QueueContext shared) {
         this.engine = engine;
         this.shared = shared;
-        this.choice = new QueueSelector(shared);
+        this.choice = new QueueSelector(engine, shared);
     }
 
     CompletableFuture<RoutedReceipt> send(
@@ -60,7 +64,7 @@ final class TopicSender {
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
-            Function<LiveQueue, CompletableFuture<SendReceipt>> sender) {
+            CopySender sender) {
         return attempt(new Routed(topic, strategy, content, id, sender, false), 0);
     }
 
@@ -74,31 +78,54 @@ final class TopicSender {
         CompletableFuture<SendReceipt> unsent =
                 CompletableFuture.completedFuture(
                         new SendReceipt(id, "", false, Durability.MEMORY));
-        Function<LiveQueue, CompletableFuture<SendReceipt>> check =
-                queue -> {
-                    sender.authorizeUnlessDenied(Action.SEND, queue.name());
+        CopySender check =
+                (queue, guarantee) -> {
+                    sender.authorizeUnlessDenied(Action.SEND, queue);
                     return unsent;
                 };
+        awaitBindings(topic.value());
         return StoreWait.await(attempt(new Routed(topic, strategy, content, id, check, true), 0))
                 .queues();
     }
 
+    /**
+     * Waits for the bindings of the other nodes, if they have not arrived and none here matches.
+     */
+    void awaitBindings(String topic) {
+        if (unsettled() != null && candidates(TopicName.of(topic)).isEmpty()) {
+            engine.awaitDirectory();
+        }
+    }
+
+    private @Nullable QueueHosts unsettled() {
+        ClusterQueues cluster = engine.cluster();
+        return cluster == null || cluster.directory.hosts().isSettled()
+                ? null
+                : cluster.directory.hosts();
+    }
+
+    /** Returns the guarantee of the binding by which a topic reaches a queue. */
+    Optional<Guarantee> guarantee(TopicName topic, String queue) {
+        return candidates(topic).stream()
+                .filter(one -> one.name().equals(queue))
+                .findAny()
+                .flatMap(one -> one.binding().guarantee());
+    }
+
     private CompletableFuture<RoutedReceipt> attempt(Routed routed, int tries) {
+        long began = shared.platform.clock().nanos();
         List<CandidateQueue> candidates = candidates(routed.topic);
         if (candidates.isEmpty()) {
-            return noMatch(routed, tries);
+            QueueHosts joining = tries == 0 ? unsettled() : null;
+            return joining == null
+                    ? noMatch(routed, tries)
+                    : joining.settled().thenCompose(known -> attempt(routed, 1));
         }
         List<CandidateQueue> chosen = choice.of(candidates, routed.strategy, routed.topic);
         if (chosen.size() > shared.settings.maxFanOut()) {
             chosen = chosen.subList(0, shared.settings.maxFanOut());
         }
-        Set<String> patterns = new LinkedHashSet<>();
-        List<LiveQueue> queues = new ArrayList<>();
-        for (CandidateQueue candidate : chosen) {
-            patterns.addAll(candidate.patterns());
-            queues.add(candidate.queue());
-        }
-        return copies(routed, queues, List.copyOf(patterns));
+        return copies(routed, chosen, Duration.ofNanos(shared.platform.clock().nanos() - began));
     }
 
     /** Returns the queues bound to a topic, with the highest priority first. */
@@ -106,17 +133,10 @@ final class TopicSender {
         Map<String, CandidateQueue> byQueue = new LinkedHashMap<>();
         for (Target target : shared.router.route(topic, MessageKind.QUEUE).targets()) {
             if (target.interest() instanceof BindingInterest binding && binding.enabled()) {
-                LiveQueue queue = engine.find(binding.queue());
-                if (queue != null) {
-                    byQueue.merge(
-                            binding.queue(),
-                            new CandidateQueue(
-                                    queue,
-                                    binding.priority(),
-                                    binding.weight(),
-                                    List.of(binding.pattern())),
-                            CandidateQueue::with);
-                }
+                byQueue.merge(
+                        binding.queue(),
+                        new CandidateQueue(binding, List.of(binding.pattern())),
+                        CandidateQueue::with);
             }
         }
         List<CandidateQueue> sorted = new ArrayList<>(byQueue.values());
@@ -124,20 +144,23 @@ final class TopicSender {
         return sorted;
     }
 
-    private CompletableFuture<RoutedReceipt> copies(
-            Routed routed, List<LiveQueue> queues, List<String> patterns) {
-        List<CompletableFuture<SendReceipt>> outcomes = new ArrayList<>();
-        for (LiveQueue queue : queues) {
-            outcomes.add(begin(routed, queue));
+    private static CompletableFuture<RoutedReceipt> copies(
+            Routed routed, List<CandidateQueue> chosen, Duration time) {
+        List<CompletableFuture<SendReceipt>> outcomes = new ArrayList<>(chosen.size());
+        for (CandidateQueue queue : chosen) {
+            outcomes.add(begin(routed, queue.name(), queue.binding().guarantee()));
         }
-        CompletableFuture<?>[] all = outcomes.toArray(new CompletableFuture<?>[0]);
-        return CompletableFuture.allOf(all)
-                .handle((done, failure) -> receipt(routed, queues, patterns, outcomes));
+        CompletableFuture<?> all =
+                outcomes.size() == 1
+                        ? outcomes.get(0)
+                        : CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]));
+        return all.handle((done, failure) -> receipt(routed, chosen, time, outcomes));
     }
 
-    private static CompletableFuture<SendReceipt> begin(Routed routed, LiveQueue queue) {
+    private static CompletableFuture<SendReceipt> begin(
+            Routed routed, String queue, Optional<Guarantee> guarantee) {
         try {
-            return routed.sender.apply(queue);
+            return routed.sender.send(queue, guarantee);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -145,12 +168,14 @@ final class TopicSender {
 
     private static RoutedReceipt receipt(
             Routed routed,
-            List<LiveQueue> queues,
-            List<String> patterns,
+            List<CandidateQueue> queues,
+            Duration time,
             List<CompletableFuture<SendReceipt>> outcomes) {
         List<String> reached = new ArrayList<>();
+        Set<String> patterns = new LinkedHashSet<>();
         CompletionException failure = null;
         for (int i = 0; i < outcomes.size(); i++) {
+            patterns.addAll(queues.get(i).patterns());
             try {
                 outcomes.get(i).join();
                 reached.add(queues.get(i).name());
@@ -161,7 +186,7 @@ final class TopicSender {
         if (reached.isEmpty() && failure != null) {
             throw failure;
         }
-        return routed.receipt(reached, patterns);
+        return routed.receipt(reached, List.copyOf(patterns), time);
     }
 
     private CompletableFuture<RoutedReceipt> noMatch(Routed routed, int tries) {
@@ -179,10 +204,11 @@ final class TopicSender {
     }
 
     private CompletableFuture<RoutedReceipt> direct(Routed routed) {
-        LiveQueue named = engine.find(routed.topic.value());
-        return named == null
-                ? CompletableFuture.failedFuture(unroutable(routed.topic))
-                : copies(routed, List.of(named), List.of());
+        String name = routed.topic.value();
+        return engine.exists(name)
+                ? begin(routed, name, Optional.empty())
+                        .thenApply(sent -> routed.receipt(List.of(name), List.of()))
+                : CompletableFuture.failedFuture(unroutable(routed.topic));
     }
 
     private CompletableFuture<RoutedReceipt> retry(Routed routed, int tries) {
@@ -225,23 +251,16 @@ final class TopicSender {
                 });
     }
 
-    /** Returns the queue of unroutable messages, and creates it if it is missing. */
-    LiveQueue unroutableQueue() {
-        String name = QueueEngineSettings.UNROUTABLE;
-        if (engine.find(name) == null) {
-            engine.create(QueueSpec.named(name), null);
-        }
-        return engine.get(name);
-    }
-
     static String unbound(String topic) {
         return "no queue is bound to a pattern that matches '" + topic + "'";
     }
 
     private CompletableFuture<RoutedReceipt> deadLetter(Routed routed) {
-        return unroutableQueue()
-                .writer()
-                .deadLetter(routed.id, routed.content, unbound(routed.topic.value()))
+        return engine.send(
+                        QueueEngineSettings.UNROUTABLE,
+                        QueueSend.dead(routed.id, routed.content, unbound(routed.topic.value())),
+                        new SendOptions(true, null, true),
+                        false)
                 .thenApply(buried -> routed.receipt(List.of(), List.of()));
     }
 
@@ -270,18 +289,27 @@ final class TopicSender {
                 Map.of("kind", "binding", "topic", topic.value()));
     }
 
+    /** The sender of one copy, which gets the guarantee of the queue's binding. */
+    interface CopySender {
+        CompletableFuture<SendReceipt> send(String queue, Optional<Guarantee> guarantee);
+    }
+
     /** One topic-routed send. */
     private record Routed(
             TopicName topic,
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
-            Function<LiveQueue, CompletableFuture<SendReceipt>> sender,
+            CopySender sender,
             boolean dryRun) {
 
         RoutedReceipt receipt(List<String> queues, List<String> patterns) {
+            return receipt(queues, patterns, Duration.ZERO);
+        }
+
+        RoutedReceipt receipt(List<String> queues, List<String> patterns, Duration time) {
             String correlation = QueueEvents.correlation(content, id).toString();
-            return new RoutedReceipt(id, correlation, queues, patterns, strategy);
+            return new RoutedReceipt(id, correlation, queues, patterns, strategy, false, time);
         }
     }
 }

@@ -35,4 +35,12 @@ public interface Interest {
     default Reach reach() {
         return Reach.LOCAL;
     }
+
+    /**
+     * Returns whether this node's own system takes its messages, and finds the receiver wherever
+     * that is.
+     */
+    default boolean isServedHere() {
+        return reach().isLocal();
+    }
 }

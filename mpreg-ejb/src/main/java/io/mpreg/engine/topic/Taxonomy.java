@@ -45,6 +45,10 @@ public final class Taxonomy {
 
     public static final One QUEUE_DLQ = TopicTemplate.one("mpreg.queue.{queue_name%}.dlq");
 
+    public static final One QUEUE_BOUND = TopicTemplate.one("mpreg.queue.{queue_name%}.bound");
+
+    public static final One QUEUE_UNBOUND = TopicTemplate.one("mpreg.queue.{queue_name%}.unbound");
+
     public static final One SUBSCRIPTION_CREATED =
             TopicTemplate.one("mpreg.pubsub.subscription.{id%}.created");
 
@@ -106,6 +110,8 @@ public final class Taxonomy {
                     QUEUE_COMPLETED,
                     QUEUE_FAILED,
                     QUEUE_DLQ,
+                    QUEUE_BOUND,
+                    QUEUE_UNBOUND,
                     SUBSCRIPTION_CREATED,
                     SUBSCRIPTION_DELETED,
                     CACHE_INVALIDATION,

@@ -61,7 +61,7 @@ final class OperationRunner {
     /** Checks an operation without keeping capacity or advancing a rotation of queues. */
     void check(Caller sender, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.SendVia routed
-                && routed.strategy() != SendStrategy.FANOUT_ALL) {
+                && strategy(routed) != SendStrategy.FANOUT_ALL) {
             queues.route(contexts.apply(sender), routed.message(), SendStrategy.FANOUT_ALL);
         } else {
             admit(sender, operation).release();
@@ -84,9 +84,8 @@ final class OperationRunner {
                                         ((DeferredOperation.Send) operation).message()));
                 case SEND_VIA -> {
                     var routed = (DeferredOperation.SendVia) operation;
-                    for (String queue :
-                            queues.route(context, routed.message(), routed.strategy())) {
-                        sends.add(queues.reserveCopy(queue, routed.message()));
+                    for (String queue : queues.route(context, routed.message(), strategy(routed))) {
+                        sends.add(queues.reserveCopy(queue, message(queue, operation)));
                     }
                 }
                 case PUBLISH ->
@@ -97,7 +96,7 @@ final class OperationRunner {
                                         queue ->
                                                 sends.add(
                                                         queues.reserveCopy(
-                                                                queue, message(operation))));
+                                                                queue, message(queue, operation))));
                 case INVALIDATE -> targets.check(context, (DeferredOperation.Invalidate) operation);
                 case CALL ->
                         targets.check(
@@ -117,7 +116,9 @@ final class OperationRunner {
     AdmittedOperation restore(DeferredOperation operation, List<String> names) {
         return new AdmittedOperation(
                 operation,
-                names.stream().map(queue -> queues.restore(queue, message(operation))).toList());
+                names.stream()
+                        .map(queue -> queues.restore(queue, message(queue, operation)))
+                        .toList());
     }
 
     /** Admits an operation whose first phase is done. The second phase checks it. */
@@ -125,13 +126,17 @@ final class OperationRunner {
         return new AdmittedOperation(stamped(sender, operation), List.of());
     }
 
-    private QueueMessage message(DeferredOperation operation) {
+    private SendStrategy strategy(DeferredOperation.SendVia routed) {
+        return routed.strategySet() ? routed.strategy() : queues.strategy();
+    }
+
+    private QueueMessage message(String queue, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.Publish publish) {
             return targets.copy(publish.publication());
         }
         return operation instanceof DeferredOperation.Send send
                 ? send.message()
-                : ((DeferredOperation.SendVia) operation).message();
+                : queues.routedCopy(queue, ((DeferredOperation.SendVia) operation).message());
     }
 
     /**
@@ -194,7 +199,8 @@ final class OperationRunner {
                     routed.id(),
                     routed.topic(),
                     routed.message().headers(stamped(sender, routed.message().headers())),
-                    routed.strategy());
+                    routed.strategy(),
+                    routed.strategySet());
         }
         return operation;
     }

@@ -22,6 +22,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The queues of the current node. Consumers survive its replacement. */
 final class InjectedQueues implements QueueClient {
@@ -100,6 +101,21 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> send(queue, message))
                 : queues().sendAsync(queue, message);
+    }
+
+    @Override
+    public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
+        return joining.joins(Optional.empty())
+                ? joining.defer(
+                                operations ->
+                                        operations
+                                                .sendVia(
+                                                        topic,
+                                                        QueueMessage.of(payload),
+                                                        SendStrategy.FANOUT_ALL)
+                                                .byDefaultStrategy())
+                        .receipt()
+                : queues().sendVia(topic, payload);
     }
 
     @Override

@@ -28,6 +28,12 @@ import java.util.concurrent.Executor;
 final class Advertiser {
     private static final byte[] NO_VALUE = {};
 
+    /**
+     * Marks a binding that only nodes of the previous release need: later ones send to its queue by
+     * name.
+     */
+    private static final byte[] SHARED_QUEUE = {1};
+
     private record Key(String kind, String key) {}
 
     /** The number of a share's members, and the key of its entry. */
@@ -150,7 +156,7 @@ final class Advertiser {
     private void enter(String kind, String key) {
         Key entry = new Key(kind, key);
         if (!obsolete.remove(entry)) {
-            catalog.put(kind, key, NO_VALUE);
+            catalog.put(kind, key, kind.equals(Demand.BINDING.kind()) ? SHARED_QUEUE : NO_VALUE);
         }
     }
 

@@ -100,6 +100,18 @@ final class ClusterExplainer {
                                         : "");
                     }
                 });
+        for (Explanation.Receiver one : here.receivers()) {
+            if (one.system() == MpregSystem.QUEUE && peers.cluster.member(one.node()).isEmpty()) {
+                draft.excluded.add(
+                        new Explanation.Exclusion(
+                                one.system(),
+                                one.id(),
+                                one.node(),
+                                one.cluster(),
+                                one.pattern(),
+                                "its node is away, so the message is refused or parked"));
+            }
+        }
         List<String> path =
                 Stream.concat(
                                 Stream.of(peers.self.node()),
@@ -125,6 +137,15 @@ final class ClusterExplainer {
         Draft(ExplainQuery query) {
             this.query = query;
             this.queues = fanout.queues(router.route(query.topic(), MessageKind.QUEUE));
+        }
+
+        private boolean isOwner(Member node, String queue) {
+            return router.route(query.topic(), MessageKind.QUEUE).targets().stream()
+                    .anyMatch(
+                            target ->
+                                    target.interest().isServedHere()
+                                            && target.interest().id().equals(queue)
+                                            && target.node().equals(node.node()));
         }
 
         void add(Member node, Line line, String obstacle, String remark) {
@@ -176,8 +197,14 @@ final class ClusterExplainer {
                     && query.topic().value().startsWith("mpreg.cache.")) {
                 return "a cache rule hears only the cache of its own node";
             }
-            if (isQueue && query.kind() != MessageKind.PUBSUB) {
-                return "sendVia reaches only the queues of the sender's node";
+            if (isQueue && isOwner(node, line.id())) {
+                return "";
+            }
+            if (isQueue
+                    && query.kind() != MessageKind.PUBSUB
+                    && entries.stream()
+                            .anyMatch(entry -> entry.receives() && entry.id().equals(line.id()))) {
+                return "sendVia does not reach the queues of a node of the previous release";
             }
             Member keeper = isQueue ? queues.get(line.id()) : null;
             if (keeper != null) {

@@ -124,8 +124,8 @@ final class Fanout implements Forwarder {
     }
 
     /**
-     * Chooses one node for each queue name on a route: this one if it has the queue, or else always
-     * the same other.
+     * Chooses one node for each queue name on a route: this one, which finds the owner, unless only
+     * nodes of the previous release have the queue.
      */
     Map<String, Member> queues(RouteResult route) {
         Map<String, Member> chosen = new TreeMap<>();

@@ -40,7 +40,12 @@ final class RemoteInterests {
                     demand.kind(),
                     (owner, key, value) ->
                             shared.sequencer.exclusively(
-                                    () -> pattern(owner, demand, key, value != null)));
+                                    () ->
+                                            pattern(
+                                                    owner,
+                                                    demand,
+                                                    key,
+                                                    value != null && value.length == 0)));
         }
         catalog.watch(
                 GroupShare.KIND,

@@ -196,7 +196,7 @@ public final class GuaranteedPublisher {
         for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
             if (interest.kind() == InterestKind.QUEUE_BINDING
-                    && interest.reach().isLocal()
+                    && interest.isServedHere()
                     && !denied.test(interest.id())) {
                 names.add(interest.id());
             }
@@ -205,8 +205,8 @@ public final class GuaranteedPublisher {
     }
 
     /**
-     * Checks a publication of any guarantee, and returns the names of this node's queues that would
-     * get a copy.
+     * Checks a publication of any guarantee, and returns the names of the queues that would get a
+     * copy.
      */
     public Set<String> check(ClientContext context, Publication publication) {
         UnifiedMessage message = publisher.message(context, publication);
@@ -225,16 +225,17 @@ public final class GuaranteedPublisher {
     /** Returns the message that a bound queue gets. */
     public static QueueMessage copy(Publication publication, Ulid id) {
         return new QueueMessage(
-                publication.payload(),
-                Optional.of(publication.topic()),
-                publication.headers(),
-                Optional.of(id),
-                publication.guarantee(),
-                Priority.NORMAL.ordinal() - publication.priority().ordinal(),
-                Duration.ZERO,
-                publication.timeToLive(),
-                Optional.empty(),
-                Optional.empty(),
-                publication.requiredAcks());
+                        publication.payload(),
+                        Optional.of(publication.topic()),
+                        publication.headers(),
+                        Optional.of(id),
+                        publication.guarantee(),
+                        Priority.NORMAL.ordinal() - publication.priority().ordinal(),
+                        Duration.ZERO,
+                        publication.timeToLive(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        publication.requiredAcks())
+                .guarantee(publication.guarantee());
     }
 }

@@ -1,15 +1,40 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.Reach;
 import java.util.List;
 import java.util.Optional;
 
 /** One pattern of a queue's binding, as registered in the router. */
 public record BindingInterest(
-        String queue, String pattern, int priority, int weight, boolean enabled)
+        String queue,
+        String pattern,
+        int priority,
+        int weight,
+        boolean enabled,
+        Optional<Guarantee> guarantee,
+        Reach reach)
         implements Interest {
+
+    /** Creates the interest for one pattern of a binding. */
+    public static BindingInterest of(QueueBinding binding, String pattern, Reach reach) {
+        return new BindingInterest(
+                binding.queue(),
+                pattern,
+                binding.priority(),
+                binding.weight(),
+                binding.enabled(),
+                binding.guarantee(),
+                reach);
+    }
+
+    @Override
+    public boolean isServedHere() {
+        return true;
+    }
 
     @Override
     public InterestKind kind() {
@@ -27,6 +52,6 @@ public record BindingInterest(
     }
 
     QueueBinding stored() {
-        return new QueueBinding(queue, List.of(pattern), priority, weight, enabled);
+        return new QueueBinding(queue, List.of(pattern), priority, weight, enabled, guarantee);
     }
 }

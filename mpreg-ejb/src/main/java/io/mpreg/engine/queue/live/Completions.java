@@ -41,6 +41,11 @@ public final class Completions {
         return future;
     }
 
+    /** Runs a task that completes a future of the application. */
+    public void run(Runnable task) {
+        serial.offer(task);
+    }
+
     private static void execute(Executor executor, Runnable work) {
         try {
             executor.execute(work);

@@ -48,7 +48,7 @@ public final class ConfirmedBatches {
     }
 
     /** Runs a wake-up, at the end of this thread's batch if it has one. */
-    void wake(Runnable wake) {
+    public void wake(Runnable wake) {
         Batch batch = gatherer.current();
         if (batch == null) {
             wake.run();

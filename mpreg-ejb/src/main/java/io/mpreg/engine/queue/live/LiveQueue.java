@@ -25,11 +25,13 @@ import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,10 @@ public final class LiveQueue {
     private final AcknowledgeRate rate;
     private final QueueWriter writer;
     private final Settlements settlements;
+    private final AtomicInteger pins = new AtomicInteger();
+    private volatile StoredQueue definition;
+    private volatile boolean leaving;
+    private volatile boolean frozen;
     private volatile boolean closed;
 
     /** The refusal of a queue that this node no longer leads. */
@@ -78,6 +84,7 @@ public final class LiveQueue {
         this.number = stored.number();
         this.name = stored.name();
         this.owner = stored.owner();
+        this.definition = stored;
         this.settings = stored.settings();
         this.topics = new QueueTopics(name);
         this.capacity =
@@ -98,15 +105,70 @@ public final class LiveQueue {
         this.settlements = new Settlements(this);
     }
 
-    /** Creates and stores a new queue, with one unnamed consumer group. */
-    public static LiveQueue create(
-            QueueContext shared, int number, String name, QueueSettings settings, String owner) {
-        List<StoredQueue.StoredGroup> groups =
-                List.of(new StoredQueue.StoredGroup(0, Optional.empty()));
-        StoredQueue stored =
-                new StoredQueue(number, name, settings, false, groups, List.of(), owner);
+    /** Stores and opens a new queue. */
+    public static LiveQueue create(QueueContext shared, StoredQueue stored) {
         shared.store.save(stored);
-        return new LiveQueue(shared, stored);
+        LiveQueue queue = new LiveQueue(shared, stored);
+        stored.bindings().forEach(queue.bindings::bind);
+        return queue;
+    }
+
+    /** Returns the definition as it was last saved. */
+    public StoredQueue definition() {
+        return definition;
+    }
+
+    /**
+     * Keeps the queue on this node until {@link #unpin}; returns false if it has begun to leave.
+     */
+    public boolean pin() {
+        pins.incrementAndGet();
+        if (leaving) {
+            unpin();
+            return false;
+        }
+        return true;
+    }
+
+    public void unpin() {
+        pins.decrementAndGet();
+    }
+
+    /** Starts work on a pinned queue, and unpins it when the work has ended. */
+    public <T> CompletableFuture<T> unpinAfter(Supplier<CompletableFuture<T>> work) {
+        CompletableFuture<T> result;
+        try {
+            result = work.get();
+        } catch (RuntimeException e) {
+            unpin();
+            throw e;
+        }
+        result.whenComplete((value, failure) -> unpin());
+        return result;
+    }
+
+    public boolean isPinned() {
+        return pins.get() > 0;
+    }
+
+    /** Refuses further pins, because the queue moves to another node. */
+    public void beginLeaving() {
+        leaving = true;
+    }
+
+    public boolean isLeaving() {
+        return leaving;
+    }
+
+    /** Stops the deliveries of a leaving queue. Its definition does not change any more. */
+    public void freeze() {
+        frozen = true;
+        run(s -> s.groups().pause(true));
+    }
+
+    /** Returns a measure of the time in which a queue would deliver one more message. */
+    public static double drainTime(long load, double acknowledgedPerSecond) {
+        return (load + 1.0) / (1 + acknowledgedPerSecond);
     }
 
     public QueueContext shared() {
@@ -171,7 +233,7 @@ public final class LiveQueue {
     }
 
     /** Runs a step, and notifies {@code progress} when its store writes are durable. */
-    <T> T call(QueueStore.Progress progress, Function<QueueState, T> command) {
+    public <T> T call(QueueStore.Progress progress, Function<QueueState, T> command) {
         beginStep();
         try {
             return command.apply(state);
@@ -287,7 +349,16 @@ public final class LiveQueue {
                                             s.groups().isPaused(),
                                             s.groups().stored(),
                                             bindings.all(),
-                                            owner));
+                                            owner,
+                                            definition.created(),
+                                            ""));
+            if (frozen) {
+                return;
+            }
+            if (!closed) {
+                definition = current;
+                shared.definitionChanged(name);
+            }
             if (!closed || deposed != null) {
                 shared.store.save(current);
             }
@@ -387,6 +458,8 @@ public final class LiveQueue {
         closed = true;
         run(s -> s.groups().pause(true));
         timer.off();
+        // In a cluster, other bindings take the place of these first.
+        shared.definitionChanged(name);
         bindings.clear();
     }
 

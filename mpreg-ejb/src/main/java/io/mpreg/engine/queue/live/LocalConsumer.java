@@ -84,6 +84,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                 spec.exclusive(),
                 prefetch(spec, live.shared().settings));
         this.live = live;
+        this.bytesLeft = client.maxUnsettledBytes();
         this.id = id;
         this.spec = spec;
         this.context = client.context();
@@ -95,7 +96,11 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     }
 
     /** The client that owns a consumer. */
-    public record Client(ClientContext context, Completions completions) {
+    public record Client(ClientContext context, Completions completions, long maxUnsettledBytes) {
+        /** Creates a client on this node, whose deliveries only the prefetch limits. */
+        public Client(ClientContext context, Completions completions) {
+            this(context, completions, Long.MAX_VALUE);
+        }
 
         /**
          * Returns the owner of the client's consumer ids. On an open node only users own theirs.
@@ -343,7 +348,8 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         return type == Payload.class ? payload : context.codec().decode(payload, type);
     }
 
-    private static String reason(Throwable e) {
+    /** Returns the text by which a failure of the listener rejects a delivery. */
+    public static String reason(Throwable e) {
         String message = e.getMessage();
         return message == null || message.isEmpty() ? e.getClass().getName() : message;
     }

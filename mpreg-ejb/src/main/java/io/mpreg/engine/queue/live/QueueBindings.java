@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
@@ -51,13 +52,7 @@ public final class QueueBindings {
                     MAX_PATTERNS);
         }
         for (TopicPattern pattern : patterns) {
-            BindingInterest next =
-                    new BindingInterest(
-                            queue,
-                            pattern.value(),
-                            binding.priority(),
-                            binding.weight(),
-                            binding.enabled());
+            BindingInterest next = BindingInterest.of(binding, pattern.value(), Reach.LOCAL);
             BindingInterest before = byPattern.put(pattern, next);
             if (next.equals(before)) {
                 byPattern.put(pattern, before);
@@ -69,17 +64,22 @@ public final class QueueBindings {
         }
     }
 
-    /** Removes the bindings of the patterns, or all if none is given, and returns their number. */
-    public synchronized int unbind(Collection<TopicPattern> patterns) {
+    /**
+     * Removes the bindings of the patterns, or all if none is given, and returns the patterns that
+     * were bound.
+     */
+    public synchronized List<String> unbind(Collection<TopicPattern> patterns) {
         List<TopicPattern> which =
                 patterns.isEmpty()
                         ? new ArrayList<>(byPattern.keySet())
                         : patterns.stream().distinct().toList();
-        int removed = 0;
+        List<String> removed = new ArrayList<>();
         for (TopicPattern pattern : which) {
             BindingInterest before = byPattern.remove(pattern);
             unregister(pattern, before);
-            removed += before == null ? 0 : 1;
+            if (before != null) {
+                removed.add(before.pattern());
+            }
         }
         return removed;
     }
@@ -103,12 +103,7 @@ public final class QueueBindings {
         return binding.patterns().stream()
                 .allMatch(
                         pattern ->
-                                new BindingInterest(
-                                                queue,
-                                                pattern,
-                                                binding.priority(),
-                                                binding.weight(),
-                                                binding.enabled())
+                                BindingInterest.of(binding, pattern, Reach.LOCAL)
                                         .equals(byPattern.get(TopicPattern.of(pattern))));
     }
 }

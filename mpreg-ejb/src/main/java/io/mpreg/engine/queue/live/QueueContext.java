@@ -11,6 +11,9 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -34,7 +37,7 @@ public final class QueueContext {
     public final Router router;
     public final QueueStore store;
     public final RandomGenerator random;
-    final QueueEvents events;
+    public final QueueEvents events;
     public final ConfirmedBatches batches;
 
     public final MemoryBudget memory;
@@ -45,6 +48,8 @@ public final class QueueContext {
 
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
+
+    private final List<Consumer<String>> watchers;
 
     public QueueContext(
             QueueEngineSettings settings,
@@ -66,6 +71,7 @@ public final class QueueContext {
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
         this.batches = new ConfirmedBatches();
+        this.watchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
         this.contentMemory = new QueueMemory(account, settings.cacheBytes());
         this.readAhead =
@@ -90,15 +96,25 @@ public final class QueueContext {
         this.account = own.account;
         this.contentMemory = own.contentMemory;
         this.readAhead = own.readAhead;
+        this.watchers = own.watchers;
     }
 
     /** Returns the monotonic time in milliseconds. */
-    long now() {
+    public long now() {
         return platform.clock().nanos() / NANOS_PER_MILLI;
     }
 
     /** Returns the wall-clock time in milliseconds since 1970, for users and the store. */
     public long millis() {
         return platform.clock().millis();
+    }
+
+    /** Adds a listener for the names of queues that are created, changed or closed. */
+    public void watchDefinitions(Consumer<String> watcher) {
+        watchers.add(watcher);
+    }
+
+    public void definitionChanged(String queue) {
+        watchers.forEach(watcher -> watcher.accept(queue));
     }
 }

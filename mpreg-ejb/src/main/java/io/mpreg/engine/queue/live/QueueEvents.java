@@ -1,25 +1,32 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +79,61 @@ public final class QueueEvents {
         return sequences;
     }
 
+    /** Adds a step between two nodes to a message's timeline. Only the owner counts the message. */
+    public void passed(String type, String queue, Ulid id, MessageContent content) {
+        if (monitor.watches(MpregSystem.QUEUE)) {
+            monitor.remember(
+                    event(type, id, content, 0, true, Map.of("queue", queue)), shared.millis());
+        }
+    }
+
+    /** Publishes a new or changed binding. */
+    public void bound(QueueBinding binding, Caller by) {
+        Map<String, Object> facts =
+                new TreeMap<>(
+                        Map.of(
+                                "patterns",
+                                binding.patterns(),
+                                "priority",
+                                binding.priority(),
+                                "weight",
+                                binding.weight(),
+                                "enabled",
+                                binding.enabled()));
+        binding.guarantee().ifPresent(guarantee -> facts.put("guarantee", guarantee));
+        announce(Taxonomy.QUEUE_BOUND.topic(binding.queue()), binding.queue(), facts, by);
+    }
+
+    /** Publishes the removal of bindings. */
+    public void unbound(String queue, List<String> patterns, Caller by) {
+        announce(Taxonomy.QUEUE_UNBOUND.topic(queue), queue, Map.of("patterns", patterns), by);
+    }
+
+    private void announce(TopicName topic, String queue, Map<String, Object> facts, Caller by) {
+        if (shared.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+            Map<String, Object> body = new LinkedHashMap<>();
+            body.put("queue", queue);
+            body.putAll(facts);
+            body.put("node", shared.node.node());
+            dispatch(
+                    topic,
+                    body,
+                    ControlView.headers(
+                            Correlation.current().orElseGet(() -> shared.ulids.next().toString()),
+                            by.principal()));
+        }
+    }
+
     void enqueued(QueueTopics topics, StoredMessage message) {
         Ulid id = message.head().id();
+        if (topics.parking) {
+            passed(
+                    "queue.parked",
+                    topics.queue.substring(OwnerSettings.PARKED.length()),
+                    id,
+                    message.content());
+            return;
+        }
         record("queue.enqueued", id, message.content(), 0, true, topics.details);
         trace(Spans.Step.SEND, topics, message.content(), 0, true);
         publish(topics, topics.enqueued, id, message.content(), 0, Map.of());
@@ -240,6 +300,15 @@ public final class QueueEvents {
         }
         body.put("node", shared.node.node());
         facts.forEach(body::putIfAbsent);
+        dispatch(
+                topic,
+                body,
+                ControlView.headers(
+                        correlation(content, id).toString(),
+                        content.headers().principal().orElse("")));
+    }
+
+    private void dispatch(TopicName topic, Map<String, Object> body, Headers headers) {
         shared.router.dispatch(
                 new UnifiedMessage(
                         shared.ulids.next(),
@@ -248,9 +317,7 @@ public final class QueueEvents {
                         Guarantee.FIRE_AND_FORGET,
                         Priority.NORMAL,
                         io.mpreg.api.Payload.json(Json.write(body)),
-                        ControlView.headers(
-                                correlation(content, id).toString(),
-                                content.headers().principal().orElse("")),
+                        headers,
                         provenance,
                         shared.millis(),
                         UnifiedMessage.NO_DEADLINE));

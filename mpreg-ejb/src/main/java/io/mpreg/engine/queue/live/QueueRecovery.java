@@ -30,6 +30,13 @@ public final class QueueRecovery implements QueueStore.Recovery {
         this.shared = shared;
     }
 
+    /** Creates a recovery that adds stored messages and marks to a running queue. */
+    public static QueueRecovery into(LiveQueue queue) {
+        QueueRecovery recovery = new QueueRecovery(queue.shared());
+        recovery.byNumber.put(queue.number(), queue);
+        return recovery;
+    }
+
     public Map<String, LiveQueue> queues() {
         return byName;
     }

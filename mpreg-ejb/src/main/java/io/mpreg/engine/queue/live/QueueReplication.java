@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -70,5 +71,10 @@ public interface QueueReplication {
     /** Deletes a queue; returns false unless this node leads it. */
     default boolean delete(String name) {
         return false;
+    }
+
+    /** Returns the definition of a queue in this node's replica, which may be behind. */
+    default Optional<StoredQueue> definition(String name) {
+        return Optional.empty();
     }
 }

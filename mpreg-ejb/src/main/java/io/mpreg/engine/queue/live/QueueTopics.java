@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import java.util.Map;
@@ -14,8 +15,12 @@ final class QueueTopics {
     final TopicName failed;
     final TopicName dlq;
 
+    /** True for a parking queue, whose messages have not reached their queue yet. */
+    final boolean parking;
+
     QueueTopics(String queue) {
         this.queue = queue;
+        this.parking = queue.startsWith(OwnerSettings.PARKED);
         this.details = Map.of("queue", queue);
         this.enqueued = Taxonomy.QUEUE_ENQUEUED.topic(queue);
         this.processing = Taxonomy.QUEUE_PROCESSING.topic(queue);

@@ -92,15 +92,24 @@ public final class Settlements {
         return settling.outcome;
     }
 
-    CompletableFuture<Boolean> reject(LocalDelivery delivery, Refusal refusal) {
-        String error = refusal.reason();
-        boolean last = refusal.action() == Refusal.Action.DEAD_LETTER;
+    /** Validates a rejection, and returns its delay in milliseconds. */
+    public static long delay(Refusal refusal) {
         long delay = Deadlines.millis(QueueArguments.notNegative("delayMs", refusal.delay()));
-        boolean release = refusal.action() == Refusal.Action.RELEASE;
-        if ((last || release) && delay > 0) {
+        if (delay > 0
+                && (refusal.action() == Refusal.Action.DEAD_LETTER
+                        || refusal.action() == Refusal.Action.RELEASE)) {
             throw MpregRequestException.field(
                     "delayMs", "a delay is not allowed with the action " + refusal.action());
         }
+        return delay;
+    }
+
+    CompletableFuture<Boolean> reject(LocalDelivery delivery, Refusal refusal) {
+        String error = refusal.reason();
+        boolean last = refusal.action() == Refusal.Action.DEAD_LETTER;
+        long delay = delay(refusal);
+        boolean release = refusal.action() == Refusal.Action.RELEASE;
+
         if (release) {
             return CompletableFuture.completedFuture(queue.call(s -> s.giveBack(delivery)));
         }

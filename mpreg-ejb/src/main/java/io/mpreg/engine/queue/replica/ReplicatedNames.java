@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +44,9 @@ final class ReplicatedNames {
     private final Map<String, List<Claim>> claims = new ConcurrentHashMap<>();
 
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+
+    /** The definitions in this node's replicas, by the keys of their announcements. */
+    private final Map<String, StoredQueue> definitions = new ConcurrentHashMap<>();
 
     private record Claim(String group, Member member, String maker) {}
 
@@ -95,11 +99,20 @@ final class ReplicatedNames {
                         KIND,
                         group + " " + queue.name(),
                         ReplicaCodec.write(out -> out.text(queue.owner()).number(queue.number())));
+        boolean changed = !queue.equals(definitions.put(group + " " + queue.name(), queue));
         claim(queue.name(), new Claim(group, cluster.self(), queue.owner()));
+        if (changed) {
+            report(queue.name());
+        }
+    }
+
+    Optional<StoredQueue> definition(String name) {
+        return Optional.ofNullable(definitions.get(group(name) + " " + name));
     }
 
     void withdraw(String group, String name) {
         cluster.catalog().remove(KIND, group + " " + name);
+        definitions.remove(group + " " + name);
         unclaim(group, name, cluster.self());
     }
 

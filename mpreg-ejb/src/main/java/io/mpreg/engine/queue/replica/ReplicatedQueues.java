@@ -135,6 +135,11 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
+    public Optional<StoredQueue> definition(String name) {
+        return names.definition(name);
+    }
+
+    @Override
     public List<String> makers() {
         return names.makers();
     }

@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param groupTime the time after which a group without consumers is removed, unless it is the last
  * @param quietTime the time for which a closing consumer or node waits for a running listener
  * @param replication the settings of replicated queues
+ * @param owners the settings for queues on other nodes
+ * @param sends the options of a send that names none
  */
 public record QueueEngineSettings(
         QueueSettings queue,
@@ -38,7 +40,9 @@ public record QueueEngineSettings(
         int maxDeadLetters,
         Duration groupTime,
         Duration quietTime,
-        ReplicaSettings replication) {
+        ReplicaSettings replication,
+        OwnerSettings owners,
+        SendDefaults sends) {
 
     /** The queue that keeps unroutable messages as dead letters. */
     public static final String UNROUTABLE = "unroutable";
@@ -85,6 +89,39 @@ public record QueueEngineSettings(
                 groupTime,
                 quietTime,
                 ReplicaSettings.PRESET);
+    }
+
+    /** Creates settings with the presets for owners and sends. */
+    public QueueEngineSettings(
+            QueueSettings queue,
+            Duration maxBackoff,
+            long maxBytes,
+            int maxQueues,
+            boolean autoCreate,
+            int prefetch,
+            int maxFanOut,
+            NoMatch noMatch,
+            long cacheBytes,
+            int maxDeadLetters,
+            Duration groupTime,
+            Duration quietTime,
+            ReplicaSettings replication) {
+        this(
+                queue,
+                maxBackoff,
+                maxBytes,
+                maxQueues,
+                autoCreate,
+                prefetch,
+                maxFanOut,
+                noMatch,
+                cacheBytes,
+                maxDeadLetters,
+                groupTime,
+                quietTime,
+                replication,
+                OwnerSettings.PRESET,
+                SendDefaults.PRESET);
     }
 
     /** Returns the settings of a node without configuration. */

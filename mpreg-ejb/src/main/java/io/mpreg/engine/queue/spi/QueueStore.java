@@ -95,6 +95,11 @@ public interface QueueStore extends AutoCloseable {
         progress.reached(ref, level);
     }
 
+    /**
+     * Stores the deduplication keys of a queue that has come from another node, without waiting.
+     */
+    default void putMarks(List<StoredMark> marks) {}
+
     /** Records that a message no longer waits for an addressee. */
     default void left(long ref, ConsumerName receiver, Durability level, Progress progress) {
         progress.reached(ref, level);

@@ -12,6 +12,9 @@ import java.util.Optional;
  * @param number the number that its messages refer to; never reused for another queue
  * @param paused true if deliveries are stopped
  * @param owner the user or application that made it; empty for none
+ * @param created its rank among queues of one name: about the time of its creation in a cluster,
+ *     else 0
+ * @param movedTo the node that has taken the queue over; empty if it is here
  */
 public record StoredQueue(
         int number,
@@ -20,7 +23,21 @@ public record StoredQueue(
         boolean paused,
         List<StoredGroup> groups,
         List<QueueBinding> bindings,
-        String owner) {
+        String owner,
+        long created,
+        String movedTo) {
+
+    /** Creates a queue that is here and has no rank. */
+    public StoredQueue(
+            int number,
+            String name,
+            QueueSettings settings,
+            boolean paused,
+            List<StoredGroup> groups,
+            List<QueueBinding> bindings,
+            String owner) {
+        this(number, name, settings, paused, groups, bindings, owner, 0, "");
+    }
 
     /** Creates a queue without an owner. */
     public StoredQueue(
@@ -38,6 +55,24 @@ public record StoredQueue(
         Objects.requireNonNull(settings, "settings");
         groups = List.copyOf(groups);
         bindings = List.copyOf(bindings);
+    }
+
+    /** Returns the definition of a new queue, with one unnamed consumer group and no number yet. */
+    public static StoredQueue fresh(String name, QueueSettings settings, String owner) {
+        return new StoredQueue(
+                0,
+                name,
+                settings,
+                false,
+                List.of(new StoredGroup(0, Optional.empty())),
+                List.of(),
+                owner);
+    }
+
+    /** Returns this definition for another place. */
+    public StoredQueue placed(int newNumber, long rank, String successor) {
+        return new StoredQueue(
+                newNumber, name, settings, paused, groups, bindings, owner, rank, successor);
     }
 
     /**

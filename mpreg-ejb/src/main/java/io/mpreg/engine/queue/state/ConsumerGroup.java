@@ -58,4 +58,9 @@ public final class ConsumerGroup {
         }
         return null;
     }
+
+    /** Returns the group's bit among the receivers of a message. */
+    public long mask() {
+        return 1L << bit;
+    }
 }

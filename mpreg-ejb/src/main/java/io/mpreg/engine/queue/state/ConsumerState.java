@@ -45,6 +45,10 @@ public abstract class ConsumerState {
 
     Activity activity = Activity.BUSY;
     int unsettled;
+
+    /** The bytes that further unsettled deliveries may have; the last one may exceed them. */
+    protected long bytesLeft = Long.MAX_VALUE;
+
     volatile boolean gone;
 
     /** True if messages addressed to the consumer wait for it after it is gone. */
@@ -96,7 +100,7 @@ public abstract class ConsumerState {
 
     /** Returns the number of further deliveries that the consumer may have. */
     final int credit() {
-        return limit - unsettled;
+        return bytesLeft > 0 ? limit - unsettled : 0;
     }
 
     final void addCredit(int more) {

@@ -189,6 +189,22 @@ public final class Deduplication {
         return marks;
     }
 
+    /** Returns a mark for each key whose window is open, the oldest first. */
+    List<StoredMark> openMarks(int queue, long now, long millis) {
+        forget(now);
+        List<StoredMark> marks = new ArrayList<>(recent.size());
+        recent.forEach(
+                (key, mark) ->
+                        marks.add(
+                                new StoredMark(
+                                        queue,
+                                        key,
+                                        mark.first.id(),
+                                        Deadlines.after(
+                                                millis, Deadlines.after(mark.until, -now)))));
+        return marks;
+    }
+
     private void forget(long now) {
         Iterator<Map.Entry<DedupeKey, Mark>> marks = recent.entrySet().iterator();
         while (marks.hasNext()) {

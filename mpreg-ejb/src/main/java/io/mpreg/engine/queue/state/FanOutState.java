@@ -6,6 +6,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -120,5 +121,12 @@ final class FanOutState extends Copy.Siblings {
         if (addressee != null) {
             expected.remove(addressee.name());
         }
+    }
+
+    /** Returns a name for each acknowledgement, as it is stored. */
+    List<ConsumerName> acknowledgedBy() {
+        List<ConsumerName> all = new ArrayList<>(acknowledged);
+        all.addAll(Collections.nCopies(acknowledgements - all.size(), new ConsumerName("", "")));
+        return all;
     }
 }

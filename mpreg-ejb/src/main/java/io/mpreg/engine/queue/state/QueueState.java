@@ -302,7 +302,7 @@ public final class QueueState {
             int members = group.consumers.size();
             int max = Math.min(into.length, count + consumer.credit());
             int fair = members == 1 ? max : count + group.ready.deliverable() / (2 * members) + 1;
-            while (count < max) {
+            while (count < max && consumer.bytesLeft > 0) {
                 Copy copy = consumer.ready.take();
                 if (copy == null && active && count < fair) {
                     copy = group.ready.take();
@@ -336,6 +336,7 @@ public final class QueueState {
     private DeliveryState deliver(Copy copy, ConsumerState consumer) {
         copies.fire(copy, Event.DELIVER);
         consumer.unsettled++;
+        consumer.bytesLeft -= copy.size;
         counters.delivered(step.now());
         DeliveryState delivery = consumer.newDelivery(copy, nextDelivery++);
         delivery.deadline = Deadlines.after(step.now(), ackTimeout);
@@ -453,6 +454,7 @@ public final class QueueState {
         delivery.settled = true;
         inFlight.remove(delivery);
         delivery.holder.unsettled--;
+        delivery.holder.bytesLeft += delivery.copy().size;
         groups.credited(delivery.holder);
         return true;
     }
@@ -589,7 +591,7 @@ public final class QueueState {
         return all.stream().mapToLong(Copy::ref).distinct().toArray();
     }
 
-    private List<Copy> waiting() {
+    List<Copy> waiting() {
         List<Copy> all = new ArrayList<>();
         groups.forEachReady(ready -> all.addAll(ready.all()));
         all.addAll(copies.unclaimed);

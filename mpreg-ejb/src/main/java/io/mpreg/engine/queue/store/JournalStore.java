@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
@@ -17,6 +18,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Stores queues in their own journal. Its records are queue definitions, messages, the states of an
@@ -256,6 +259,11 @@ public final class JournalStore implements QueueStore {
     @Override
     public void acknowledged(long ref, ConsumerName receiver, Durability level, Progress progress) {
         work().states.change(ref, states -> states.acknowledged(receiver), level, progress);
+    }
+
+    @Override
+    public void putMarks(List<StoredMark> marks) {
+        work().marks.write(marks, SyncLevel.DISK);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.store;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
@@ -53,8 +54,18 @@ final class QueueRecord {
                     .number(binding.weight())
                     .bits8(binding.enabled() ? 1 : 0);
         }
-        if (!queue.owner().isEmpty()) {
+        // Earlier versions ignore the fields from here on.
+        boolean extended =
+                queue.created() != 0
+                        || !queue.movedTo().isEmpty()
+                        || queue.bindings().stream()
+                                .anyMatch(binding -> binding.guarantee().isPresent());
+        if (extended || !queue.owner().isEmpty()) {
             out.text(queue.owner());
+        }
+        if (extended) {
+            queue.bindings().forEach(binding -> out.text(binding.guarantee().map(Guarantee::name)));
+            out.number(queue.created()).text(queue.movedTo());
         }
         return out.toBytes();
     }
@@ -98,7 +109,16 @@ final class QueueRecord {
             int weight = (int) in.number();
             bindings.add(new QueueBinding(name, patterns, priority, weight, in.bits8() != 0));
         }
+        String owner = in.hasMore() ? in.text() : "";
+        if (!in.hasMore()) {
+            return new StoredQueue(number, name, settings, paused, groups, bindings, owner);
+        }
+        bindings.replaceAll(
+                binding ->
+                        in.optionalText()
+                                .map(text -> binding.guarantee(Guarantee.valueOf(text)))
+                                .orElse(binding));
         return new StoredQueue(
-                number, name, settings, paused, groups, bindings, in.hasMore() ? in.text() : "");
+                number, name, settings, paused, groups, bindings, owner, in.number(), in.text());
     }
 }

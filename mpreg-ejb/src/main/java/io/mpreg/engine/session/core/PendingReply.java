@@ -1,5 +1,6 @@
 package io.mpreg.engine.session.core;
 
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
@@ -97,7 +98,9 @@ public final class PendingReply implements Outgoing {
         MpregException known = session.host().failures().toClientError(failure, op);
         if (REPLY.compareAndSet(this, null, known)) {
             size = size(known);
-            session.answered(this, known.code(), affectsBreaker);
+            // The absence of one queue's owner is no failure of this node.
+boolean elsewhere = known.code() == ErrorCode.UNAVAILABLE && known.details().containsKey("uncertain");
+session.answered(this, known.code(), affectsBreaker && !elsewhere);
         }
     }
 

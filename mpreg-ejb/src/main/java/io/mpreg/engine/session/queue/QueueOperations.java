@@ -2,6 +2,7 @@ package io.mpreg.engine.session.queue;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Dedupe;
@@ -97,7 +98,7 @@ public final class QueueOperations {
         QueueSpec spec = spec(fields);
         boolean created = of(session).create(spec);
         Optional<QueueSettings> existing =
-                created ? Optional.empty() : of(session).info(spec.name()).map(QueueInfo::settings);
+                created ? Optional.empty() : existing(session, spec.name());
         Map<String, Object> differs = new LinkedHashMap<>();
         existing.map(spec::differences)
                 .orElse(Map.of())
@@ -228,6 +229,7 @@ public final class QueueOperations {
         if (patterns.isEmpty()) {
             throw fields.invalid("patterns", "at least one is needed");
         }
+        Optional<Guarantee> guarantee = fields.choice("guarantee", Guarantee.class);
         of(session)
                 .bind(
                         new QueueBinding(
@@ -235,8 +237,10 @@ public final class QueueOperations {
                                 patterns,
                                 fields.integer("priority", 0, Integer.MIN_VALUE),
                                 fields.integer("weight", 1, 1),
-                                fields.flag("enabled", true)));
-        answer.ok();
+                                fields.flag("enabled", true),
+                                guarantee));
+        // An older node ignores the field, which a client can tell by its absence here.
+        guarantee.ifPresentOrElse(given -> answer.ok("guarantee", given), () -> answer.ok());
     }
 
     private static void unbind(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -256,7 +260,10 @@ public final class QueueOperations {
                 fields.optionalText("dedupeId"),
                 fields.optionalText("orderingKey"),
                 fields.integer("requiredAcks", 1, 1),
-                fields.instant("deliverAt"));
+                fields.instant("deliverAt"),
+                Optional.empty(),
+                fields.has("guarantee"),
+                fields.flag("park", false));
     }
 
     private static void send(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -265,10 +272,16 @@ public final class QueueOperations {
                         .sendAsync(queue(fields), session.principalHeader().stamp(message(fields))),
                 receipt ->
                         new Object[] {
-                            "messageId", receipt.messageId(),
-                            "correlationId", receipt.correlationId(),
-                            "duplicate", receipt.duplicate(),
-                            "durability", receipt.durability()
+                            "messageId",
+                            receipt.messageId(),
+                            "correlationId",
+                            receipt.correlationId(),
+                            "duplicate",
+                            receipt.duplicate(),
+                            "durability",
+                            receipt.durability(),
+                            "parked",
+                            receipt.parked()
                         });
     }
 
@@ -302,14 +315,23 @@ public final class QueueOperations {
                                 fields.text("topic"),
                                 session.principalHeader().stamp(message(fields)),
                                 fields.choice(
-                                        "strategy", SendStrategy.class, SendStrategy.FANOUT_ALL)),
+                                        "strategy",
+                                        SendStrategy.class,
+                                        session.client().sendStrategy())),
                 receipt ->
                         new Object[] {
-                            "messageId", receipt.messageId(),
-                            "correlationId", receipt.correlationId(),
-                            "queues", receipt.queues(),
-                            "matchedPatterns", receipt.matchedPatterns(),
-                            "strategy", receipt.strategy()
+                            "messageId",
+                            receipt.messageId(),
+                            "correlationId",
+                            receipt.correlationId(),
+                            "queues",
+                            receipt.queues(),
+                            "matchedPatterns",
+                            receipt.matchedPatterns(),
+                            "strategy",
+                            receipt.strategy(),
+                            "routingMs",
+                            receipt.routingTime().toNanos() / 1e6
                         });
     }
 
@@ -432,5 +454,14 @@ public final class QueueOperations {
             ids.add(Ulid.parse(text));
         }
         return ids;
+    }
+
+    /** Returns the settings of a queue; empty while its owner is away. */
+    private static Optional<QueueSettings> existing(SessionCore session, String queue) {
+        try {
+            return of(session).info(queue).map(QueueInfo::settings);
+        } catch (MpregUnavailableException e) {
+            return Optional.empty();
+        }
     }
 }

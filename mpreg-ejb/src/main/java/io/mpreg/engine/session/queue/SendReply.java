@@ -29,6 +29,7 @@ record SendReply(long number, SendReceipt receipt) implements Outgoing {
                 .field("correlationId", receipt.correlationId())
                 .field("duplicate", receipt.duplicate())
                 .field("durability", receipt.durability().name())
+                .field("parked", receipt.parked())
                 .end();
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.session.spi;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Permissions;
@@ -51,4 +52,9 @@ public interface SessionClient extends MpregClient {
 
     /** Reports the end of the session, which leaves its open transactions undecided. */
     default void disconnected() {}
+
+    /** Returns the strategy of a topic-routed send that names none. */
+    default SendStrategy sendStrategy() {
+        return SendStrategy.FANOUT_ALL;
+    }
 }

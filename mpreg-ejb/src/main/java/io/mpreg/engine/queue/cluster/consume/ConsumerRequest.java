@@ -1,0 +1,18 @@
+package io.mpreg.engine.queue.cluster.consume;
+
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import java.lang.reflect.Type;
+
+/**
+ * A consumer as its client has asked for it.
+ *
+ * @param id the id of the specification, or a generated one
+ */
+public record ConsumerRequest(
+        ConsumerSpec spec,
+        String id,
+        LocalConsumer.Client client,
+        Type type,
+        DeliveryListener<Object> listener) {}

@@ -1,0 +1,241 @@
+package io.mpreg.engine.queue.cluster.consume;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueEvents;
+import io.mpreg.engine.queue.live.Settlements;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A delivery from a queue on another node.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class ForwardedDelivery implements Delivery<Object> {
+    private static final Logger LOG = System.getLogger(ForwardedDelivery.class.getName());
+    private static final int OVERHEAD = 256;
+
+    /** A wait of less than this part of the timeout is not worth a renewal. */
+    private static final int NEGLIGIBLE_PART = 20;
+
+    final long number;
+
+    /** The queue's acknowledgement timeout in milliseconds; 0 for a FIRE_AND_FORGET message. */
+    final long timeout;
+
+    private final RemoteAttachment attachment;
+    private final long arrivedAt;
+    private final Ulid messageId;
+    private final int attempt;
+    private final long sentAt;
+    private final MessageContent content;
+    private final AtomicBoolean settled;
+    private volatile @Nullable Object body;
+
+    ForwardedDelivery(RemoteAttachment attachment, BinaryReader in) {
+        this.attachment = attachment;
+        this.arrivedAt = attachment.now();
+        this.number = in.number();
+        this.timeout = in.number();
+        this.messageId = in.ulid();
+        this.attempt = (int) in.number();
+        this.sentAt = in.number();
+        this.content =
+                new MessageContent(
+                        Optional.of(in.text()).filter(topic -> !topic.isEmpty()),
+                        in.headers(),
+                        new Payload(in.text(), OwnerFrames.bytes(in)));
+        this.settled = new AtomicBoolean(timeout == 0);
+    }
+
+    static void write(
+            BinaryWriter out, long number, long timeout, Delivery<?> delivery, Payload payload) {
+        out.number(number)
+                .number(timeout)
+                .ulid(delivery.messageId())
+                .number(delivery.attempt())
+                .number(delivery.timestamp().toEpochMilli())
+                .text(delivery.topic().orElse(""))
+                .headers(delivery.headers())
+                .text(payload.contentType());
+        OwnerFrames.putBytes(out, payload.bytes());
+    }
+
+    int bytes() {
+        return OVERHEAD + content.payload().size();
+    }
+
+    /** Restarts the timeout, which is to count from the hand-over to the listener. */
+    void renew() {
+        if (timeout > 0 && attachment.now() - arrivedAt > timeout / NEGLIGIBLE_PART) {
+            attachment.link.tell(
+                    ConsumerChannel.KEEP_ALIVE,
+                    attachment.number,
+                    out -> out.number(number).number(timeout));
+        }
+    }
+
+    /** Converts the payload and calls the listener. */
+    void hand(QueueEvents events) {
+        events.passed("queue.received", queue(), messageId, content);
+        ConsumerRequest request = attachment.request;
+        renew();
+        try {
+            body =
+                    request.type() == Payload.class
+                            ? payload()
+                            : request.client().context().codec().decode(payload(), request.type());
+        } catch (RuntimeException e) {
+            nack(
+                    Refusal.deadLetter(
+                            "not readable: "
+                                    + (e instanceof MpregException known
+                                                    ? known.code()
+                                                    : ErrorCode.CONVERSION)
+                                            .id()
+                                    + ": "
+                                    + LocalConsumer.reason(e)));
+            return;
+        }
+        Object before = Correlation.enter(QueueEvents.correlation(content, messageId));
+        try {
+            request.listener().onDelivery(this);
+            if (request.spec().autoAck() && settle()) {
+                attachment.link.tell(
+                        ConsumerChannel.ACK, attachment.number, out -> out.number(number));
+            }
+        } catch (Throwable e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            LOG.log(
+                    Logger.Level.DEBUG,
+                    "consumer '" + LogText.of(request.id()) + "' rejected a message",
+                    LogText.of(e));
+            nack(LocalConsumer.reason(e));
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    /** Returns whether the delivery is settled, as far as this node knows. */
+    public boolean isSettled() {
+        return settled.get() || attachment.isAbandoned();
+    }
+
+    private boolean settle() {
+        return settled.compareAndSet(false, true) && !attachment.isAbandoned();
+    }
+
+    @Override
+    public String id() {
+        return Long.toString(attachment.number, Character.MAX_RADIX)
+                + '.'
+                + Long.toString(number, Character.MAX_RADIX);
+    }
+
+    @Override
+    public String queue() {
+        return attachment.request.spec().queue();
+    }
+
+    @Override
+    public Ulid messageId() {
+        return messageId;
+    }
+
+    @Override
+    public Optional<String> topic() {
+        return content.topic();
+    }
+
+    @Override
+    public @Nullable Object body() {
+        return body;
+    }
+
+    @Override
+    public Payload payload() {
+        return content.payload();
+    }
+
+    @Override
+    public Headers headers() {
+        return content.headers();
+    }
+
+    @Override
+    public int attempt() {
+        return attempt;
+    }
+
+    @Override
+    public Instant timestamp() {
+        return Instant.ofEpochMilli(sentAt);
+    }
+
+    @Override
+    public CompletionStage<Boolean> ack() {
+        return ask(settle(), ConsumerChannel.ACK, out -> out.number(number));
+    }
+
+    @Override
+    public CompletionStage<Boolean> nack(Refusal refusal) {
+        long delay = Settlements.delay(refusal);
+        return ask(
+                settle(),
+                ConsumerChannel.NACK,
+                out ->
+                        out.number(number)
+                                .number(delay)
+                                .text(refusal.action().name())
+                                .text(refusal.reason()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> extend(Duration time) {
+        return prolong(ConsumerChannel.EXTEND, time);
+    }
+
+    @Override
+    public CompletionStage<Boolean> keepAlive(Duration time) {
+        return prolong(ConsumerChannel.KEEP_ALIVE, time);
+    }
+
+    private CompletionStage<Boolean> prolong(int entry, Duration time) {
+        long millis = Deadlines.millis(QueueArguments.notNegative("ms", time));
+        return ask(!isSettled(), entry, out -> out.number(number).number(millis));
+    }
+
+    private CompletionStage<Boolean> ask(boolean open, int entry, Consumer<BinaryWriter> fields) {
+        return open
+                ? attachment
+                        .request
+                        .client()
+                        .completions()
+                        .forApplication(attachment.link.ask(entry, attachment.number, fields))
+                : CompletableFuture.completedFuture(false);
+    }
+}

@@ -1,0 +1,46 @@
+package io.mpreg.engine.queue.cluster.consume;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.state.ConsumerEnd;
+import java.util.concurrent.CompletableFuture;
+
+/** The stay of a consumer at one owner of its queue. */
+interface OwnerAttachment {
+    Member owner();
+
+    /** Returns whether the owner has accepted the consumer. */
+    boolean isAccepted();
+
+    /** Returns a future that fails if the owner refuses or ends the consumer. */
+    CompletableFuture<Void> ended();
+
+    void request(int deliveries);
+
+    /** Ends the stay. The result completes when the owner knows. */
+    CompletableFuture<?> end(ConsumerEnd how);
+
+    /** A stay at a queue of this node. */
+    record Here(Member owner, LocalConsumer consumer) implements OwnerAttachment {
+        @Override
+        public boolean isAccepted() {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<Void> ended() {
+            return consumer.ended().toCompletableFuture();
+        }
+
+        @Override
+        public void request(int deliveries) {
+            consumer.request(deliveries);
+        }
+
+        @Override
+        public CompletableFuture<?> end(ConsumerEnd how) {
+            consumer.end(how);
+            return ended();
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.mpreg.engine.queue.cluster.consume;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.CooperativeTask;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stay of a consumer at another node. It buffers the deliveries, keeps them from timing out
+ * meanwhile, and passes them to the listener one by one.
+ *
+ * <p><b>Threads.</b> Thread-safe. The listener runs on its client's executor.
+ */
+final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
+    private static final int DELIVERIES_PER_TURN = 1024;
+
+    /**
+     * The number of waiting deliveries beyond which FIRE_AND_FORGET ones, which need no credit, are
+     * dropped.
+     */
+    private static final int MAX_URGENT = 4096;
+
+    private static final Duration REFUSED = Duration.ofMillis(250);
+    private static final long MAX_RENEWAL_MILLIS = 60_000;
+    final OwnerLink link;
+    final long number;
+    final ConsumerRequest request;
+    private final OwnerContext context;
+    private final LongAdder dropped;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile boolean accepted;
+    private volatile boolean abandoned;
+
+    // Guarded by this.
+    private final ArrayDeque<ForwardedDelivery> waiting = new ArrayDeque<>();
+    private long lastHanded;
+    private boolean running;
+    private boolean renewing;
+    private boolean detached;
+
+    /** Held from the moment a delivery is taken until its listener has returned. */
+    private final ReentrantLock listening;
+
+    RemoteAttachment(
+            OwnerContext context,
+            OwnerLink link,
+            long number,
+            ConsumerRequest request,
+            ReentrantLock listening,
+            LongAdder dropped) {
+        this.context = context;
+        this.link = link;
+        this.number = number;
+        this.request = request;
+        this.listening = listening;
+        this.dropped = dropped;
+    }
+
+    /** Asks the owner, and returns a future of its answer. */
+    CompletableFuture<Boolean> attach() {
+        link.attachments.put(number, this);
+        CompletableFuture<Boolean> answer =
+                link.ask(
+                        ConsumerChannel.ATTACH,
+                        number,
+                        out -> {
+                            ArgumentForm.put(out.text(request.id()), request.spec().autoAck(false));
+                            ArgumentForm.put(out, request.client().context().caller());
+                        });
+        Timers.Timer timer =
+                context.schedule(context.settings().ownerWait(), () -> answer.complete(false));
+        return answer.whenComplete(
+                (taken, failure) -> {
+                    timer.cancel();
+                    accepted = failure == null && taken;
+                    if (!accepted) {
+                        fail(failure == null ? link.unavailable() : OwnerFrames.typed(failure));
+                    }
+                });
+    }
+
+    @Override
+    public Member owner() {
+        return link.owner;
+    }
+
+    @Override
+    public boolean isAccepted() {
+        return accepted;
+    }
+
+    @Override
+    public CompletableFuture<Void> ended() {
+        return ended;
+    }
+
+    @Override
+    public void request(int deliveries) {
+        link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
+    }
+
+    @Override
+    public CompletableFuture<?> end(ConsumerEnd how) {
+        long last;
+        synchronized (this) {
+            detached = true;
+            abandoned = abandoned || how == ConsumerEnd.LOST;
+            last = lastHanded;
+            waiting.forEach(delivery -> context.memory().release(delivery.bytes()));
+            waiting.clear();
+        }
+        link.attachments.remove(number);
+        if (how != ConsumerEnd.LOST) {
+            return link.ask(
+                    ConsumerChannel.DETACH, number, out -> out.text(how.name()).number(last));
+        }
+        link.tell(ConsumerChannel.DETACH, number, out -> out.text(how.name()).number(last));
+        return CompletableFuture.completedFuture(true);
+    }
+
+    void fail(MpregException why) {
+        end(ConsumerEnd.LOST);
+        ended.completeExceptionally(why);
+    }
+
+    /** Returns whether the owner takes back all deliveries. */
+    boolean isAbandoned() {
+        return abandoned;
+    }
+
+    long now() {
+        return context.now();
+    }
+
+    void delivered(BinaryReader in) {
+        ForwardedDelivery delivery = new ForwardedDelivery(this, in);
+        synchronized (this) {
+            if (detached) {
+                return;
+            }
+            if (delivery.timeout == 0
+                    && (waiting.size() >= Math.max(MAX_URGENT, request.spec().prefetch())
+                            || context.shared().memory.isShort())) {
+                dropped.increment();
+                return;
+            }
+            context.memory().add(delivery.bytes());
+            waiting.add(delivery);
+            renewLater(delivery);
+            if (running) {
+                return;
+            }
+            running = true;
+        }
+        context.shared().batches.wake(() -> resume(this));
+    }
+
+    private synchronized void renewLater(ForwardedDelivery delivery) {
+        if (!renewing && delivery.timeout > 0) {
+            renewing = true;
+            context.schedule(
+                    Duration.ofMillis(Math.min(MAX_RENEWAL_MILLIS, delivery.timeout / 3 + 1)),
+                    this::renew);
+        }
+    }
+
+    private void renew() {
+        List<ForwardedDelivery> all;
+        synchronized (this) {
+            renewing = false;
+            all = List.copyOf(waiting);
+        }
+        for (ForwardedDelivery delivery : all) {
+            delivery.renew();
+            renewLater(delivery);
+        }
+    }
+
+    @Override
+    public boolean resume(Runnable turn) {
+        try {
+            request.client().context().callbacks().execute(turn);
+            return true;
+        } catch (RuntimeException e) {
+            // Servers refuse tasks with different exceptions. Other consumers may take the
+            // deliveries.
+            context.schedule(REFUSED, () -> fail(link.unavailable()));
+            return false;
+        }
+    }
+
+    @Override
+    public boolean step() {
+        for (int i = 0; i < DELIVERIES_PER_TURN; i++) {
+            listening.lock();
+            try {
+                ForwardedDelivery next = take();
+                if (next == null) {
+                    return false;
+                }
+                next.hand(context.shared().events);
+            } finally {
+                listening.unlock();
+            }
+        }
+        return true;
+    }
+
+    private synchronized @Nullable ForwardedDelivery take() {
+        ForwardedDelivery next = waiting.poll();
+        if (next == null) {
+            running = false;
+        } else {
+            lastHanded = next.number;
+            context.memory().release(next.bytes());
+        }
+        return next;
+    }
+}

@@ -1,0 +1,300 @@
+package io.mpreg.engine.queue.cluster.consume;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueLocation;
+import io.mpreg.engine.queue.cluster.directory.StepLoop;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer that attaches to the owner of its queue, and again whenever the owner changes or
+ * returns. It ends when it is closed, when the queue is deleted, or when an owner or an operator
+ * sends it away.
+ *
+ * <p><b>Threads.</b> Thread-safe. One loop attaches.
+ */
+public final class RoamingConsumer implements Consumer {
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration GOODBYE = Duration.ofSeconds(2);
+    private final RoamingConsumers all;
+    private final OwnerContext context;
+    private final ConsumerRequest request;
+    private final StepLoop loop;
+
+    /** Keeps the deliveries of two owners from reaching the listener at once. */
+    private final ReentrantLock listening = new ReentrantLock();
+
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final long since;
+    private long existedAt;
+
+    // Guarded by this.
+    private @Nullable OwnerAttachment current;
+    private int extraCredit;
+    private boolean suspended;
+    private boolean gone;
+
+    RoamingConsumer(RoamingConsumers all, OwnerContext context, ConsumerRequest request) {
+        this.all = all;
+        this.context = context;
+        this.request = request;
+        this.loop = new StepLoop(context, this::step);
+        this.since = context.now();
+        this.existedAt = since;
+    }
+
+    /**
+     * Attaches for the first time, or throws the refusal. A consumer that is not exclusive also
+     * starts while the queue has no owner.
+     */
+    void start() {
+        loop.wakeHere();
+        context.await(started);
+    }
+
+    void wake() {
+        loop.wake();
+    }
+
+    @Override
+    public String id() {
+        return request.id();
+    }
+
+    @Override
+    public String queue() {
+        return request.spec().queue();
+    }
+
+    @Override
+    public CompletionStage<Void> ended() {
+        return ended;
+    }
+
+    public synchronized boolean isGone() {
+        return gone;
+    }
+
+    @Override
+    public void request(int deliveries) {
+        if (deliveries < 1) {
+            throw MpregRequestException.field("n", "it must be at least 1, was " + deliveries);
+        }
+        OwnerAttachment at;
+        synchronized (this) {
+            extraCredit = (int) Math.min(Integer.MAX_VALUE, (long) extraCredit + deliveries);
+            at = current;
+        }
+        if (at != null) {
+            at.request(deliveries);
+        }
+    }
+
+    @Override
+    public void close() {
+        end(ConsumerEnd.CLOSED);
+    }
+
+    /** Ends the consumer and waits a bounded time for its listener. */
+    public void end(ConsumerEnd how) {
+        OwnerAttachment at = leave();
+        CompletableFuture<?> known = at == null ? started : at.end(how);
+        started.completeExceptionally(OwnerContext.stopping());
+        if (!(at instanceof OwnerAttachment.Here)) {
+            awaitListener();
+        }
+        if (how == ConsumerEnd.CLOSED) {
+            context.awaitDone(known, GOODBYE);
+        }
+        ended.complete(null);
+    }
+
+    /** Detaches for a replacement, or attaches again because that was refused. */
+    void suspend(boolean value) {
+        OwnerAttachment at;
+        synchronized (this) {
+            suspended = value;
+            at = current;
+            current = null;
+        }
+        if (at != null) {
+            at.end(ConsumerEnd.LOST);
+        }
+        wake();
+    }
+
+    private @Nullable OwnerAttachment leave() {
+        all.remove(this);
+        synchronized (this) {
+            gone = true;
+            return current;
+        }
+    }
+
+    private void awaitListener() {
+        try {
+            if (listening.tryLock(
+                    Deadlines.millis(context.shared().settings.quietTime()),
+                    TimeUnit.MILLISECONDS)) {
+                listening.unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void step() {
+        OwnerAttachment at;
+        synchronized (this) {
+            if (gone || suspended) {
+                return;
+            }
+            at = current;
+        }
+        QueueLocation location = all.directory.locate(queue());
+        if (at != null || location.state() != QueueLocation.State.ABSENT) {
+            existedAt = context.now();
+        }
+        try {
+            if (at == null) {
+                seek(location);
+            } else {
+                supervise(at, location);
+            }
+        } catch (MpregException e) {
+            refused(e);
+        }
+    }
+
+    private void supervise(OwnerAttachment at, QueueLocation location) {
+        if (at.isAccepted()) {
+            started.complete(true);
+        }
+        // A deposed leader ends the consumers of its own node itself.
+        if (!at.ended().isDone()
+                && (at instanceof OwnerAttachment.Here || !location.supersedes(at.owner()))) {
+            return;
+        }
+        synchronized (this) {
+            current = null;
+        }
+        MpregException failure = OwnerFrames.failureOf(at.ended());
+        if (failure == null) {
+            at.end(ConsumerEnd.LOST);
+            wake();
+        } else if (at.isAccepted() && failure.code() != ErrorCode.UNAVAILABLE) {
+            fail(failure);
+        } else {
+            refused(failure);
+        }
+    }
+
+    private void seek(QueueLocation location) {
+        boolean first = !started.isDone();
+        Member owner = location.owner();
+        if (location.state() == QueueLocation.State.ABSENT) {
+            if (first || location.isOverdue(context.now() - existedAt, context.settings())) {
+                fail(MpregRequestException.notFound("queue", queue()));
+                return;
+            }
+        } else if (first && location.isOverdue(context.now() - since, context.settings())) {
+            if (request.spec().exclusive()) {
+                fail(location.refusal(queue(), false));
+                return;
+            }
+            started.complete(true);
+        }
+        if (owner == null) {
+            loop.wakeAfter(POLL);
+        } else if (context.isSelf(owner)) {
+            attachHere(owner);
+        } else {
+            RemoteAttachment remote = all.attachment(owner, request, listening);
+            CompletableFuture<Boolean> answer = remote.attach();
+            adopt(remote);
+            loop.wakeWhen(answer);
+        }
+    }
+
+    private void attachHere(Member self) {
+        LiveQueue queue = all.directory.pin(queue());
+        if (queue == null) {
+            loop.wakeAfter(POLL);
+            return;
+        }
+        try {
+            adopt(
+                    new OwnerAttachment.Here(
+                            self,
+                            queue.attach(
+                                    request.spec(),
+                                    id(),
+                                    request.client(),
+                                    request.type(),
+                                    this::deliver)));
+        } finally {
+            queue.unpin();
+        }
+        started.complete(true);
+    }
+
+    private void deliver(Delivery<Object> delivery) throws Exception {
+        listening.lock();
+        try {
+            request.listener().onDelivery(delivery);
+        } finally {
+            listening.unlock();
+        }
+    }
+
+    private void adopt(OwnerAttachment at) {
+        boolean wanted;
+        int credit;
+        synchronized (this) {
+            wanted = !gone && !suspended;
+            credit = extraCredit;
+            current = wanted ? at : null;
+        }
+        if (!wanted) {
+            at.end(ConsumerEnd.LOST);
+        } else if (credit > 0) {
+            at.request(credit);
+        }
+        loop.wakeWhen(at.ended());
+    }
+
+    /* A running consumer outlasts a conflict, which may be with its own earlier stay. */
+    private void refused(MpregException why) {
+        boolean passing =
+                why.code() == ErrorCode.UNAVAILABLE
+                        || why.code() == ErrorCode.NOT_FOUND
+                        || (started.isDone() && why.code() != ErrorCode.FORBIDDEN);
+        if (passing) {
+            loop.wakeAfter(POLL);
+        } else {
+            fail(why);
+        }
+    }
+
+    private void fail(MpregException why) {
+        leave();
+        if (!started.completeExceptionally(why)) {
+            request.client().completions().run(() -> ended.completeExceptionally(why));
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.mpreg.engine.queue.cluster.consume;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.Completions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.LocalDelivery;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.time.Deadlines;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stand-in of another node's consumer at the owner of its queue. It numbers the deliveries and
+ * passes them on.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ServedConsumer {
+    /** The limit of a consumer's unsettled bytes, which its own node cannot unload. */
+    private static final long MAX_UNSETTLED_BYTES = 32 << 20;
+
+    private static final int MEMORY_PART = 8;
+    private static final int MIN_SWEEP = 64;
+    private final ConsumerChannel channel;
+    private final long attachment;
+    private final LongAdder dropped;
+    private final Map<Long, LocalDelivery> unsettled = new LinkedHashMap<>();
+    private long numbers;
+    private int sweepAt = MIN_SWEEP;
+    private @Nullable LocalConsumer consumer;
+
+    ServedConsumer(ConsumerChannel channel, long attachment, LongAdder dropped) {
+        this.channel = channel;
+        this.attachment = attachment;
+        this.dropped = dropped;
+    }
+
+    void attach(LiveQueue queue, ConsumerSpec spec, String id, ClientContext client) {
+        QueueContext shared = queue.shared();
+        consumer =
+                queue.attach(
+                        spec,
+                        id,
+                        new LocalConsumer.Client(
+                                client,
+                                new Completions(Runnable::run, shared.batches),
+                                Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART)),
+                        Payload.class,
+                        delivery -> pass((LocalDelivery) delivery));
+        consumer.ended()
+                .whenComplete(
+                        (none, failure) ->
+                                channel.write(
+                                        ConsumerChannel.ENDED,
+                                        attachment,
+                                        out ->
+                                                OwnerFrames.putFailure(
+                                                        out,
+                                                        failure == null
+                                                                ? OwnerContext.stopping()
+                                                                : failure)));
+    }
+
+    LocalConsumer consumer() {
+        return Objects.requireNonNull(consumer);
+    }
+
+    private void pass(LocalDelivery delivery) {
+        if (!delivery.hasCopy() && channel.isCongested()) {
+            dropped.increment();
+            return;
+        }
+        long number = register(delivery);
+        long timeout =
+                delivery.hasCopy()
+                        ? Deadlines.millis(delivery.consumer().live.settings().ackTimeout())
+                        : 0;
+        Payload payload = delivery.payload();
+        channel.write(
+                ConsumerChannel.DELIVERY,
+                attachment,
+                out -> ForwardedDelivery.write(out, number, timeout, delivery, payload));
+        delivery.unload();
+    }
+
+    private synchronized long register(LocalDelivery delivery) {
+        if (unsettled.size() >= sweepAt) {
+            sweep();
+        }
+        numbers++;
+        if (delivery.hasCopy()) {
+            unsettled.put(numbers, delivery);
+        }
+        return numbers;
+    }
+
+    /**
+     * Forgets the deliveries that are settled or have timed out, and returns whether none is left.
+     */
+    synchronized boolean sweep() {
+        unsettled.values().removeIf(LocalDelivery::isSettled);
+        sweepAt = Math.max(MIN_SWEEP, 2 * unsettled.size());
+        return unsettled.isEmpty();
+    }
+
+    synchronized @Nullable LocalDelivery find(long number, boolean settles) {
+        return settles ? unsettled.remove(number) : unsettled.get(number);
+    }
+
+    /**
+     * Ends the consumer, and takes back the deliveries after the last one that its listener has
+     * got.
+     */
+    void end(ConsumerEnd how, long lastHanded) {
+        consumer().end(how);
+        List<LocalDelivery> unseen;
+        synchronized (this) {
+            unseen =
+                    unsettled.entrySet().stream()
+                            .filter(one -> one.getKey() > lastHanded)
+                            .map(Map.Entry::getValue)
+                            .toList();
+        }
+        consumer().live.run(state -> unseen.forEach(state::giveBack));
+    }
+}

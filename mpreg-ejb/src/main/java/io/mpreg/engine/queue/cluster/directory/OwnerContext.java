@@ -1,0 +1,115 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The services that the parts of a node's cluster-wide queues share. */
+public record OwnerContext(
+        Cluster cluster, QueueContext shared, QueueHost host, Gate gate, MemoryAccount memory) {
+    /** The pause between two attempts to reach an owner. */
+    public static final Duration RETRY = Duration.ofMillis(25);
+
+    public OwnerSettings settings() {
+        return shared.settings.owners();
+    }
+
+    /** Returns the monotonic time in milliseconds. */
+    public long now() {
+        return shared.now();
+    }
+
+    public boolean isSelf(@Nullable Member member) {
+        return cluster.self().equals(member);
+    }
+
+    /** Runs a task on a worker of the cluster, or on the calling thread if there is none. */
+    public void execute(Runnable task) {
+        try {
+            cluster.workers().execute(task);
+        } catch (RejectedExecutionException e) {
+            task.run();
+        }
+    }
+
+    /** Runs a task on a worker after a delay. */
+    public Timers.Timer schedule(Duration delay, Runnable task) {
+        return shared.platform.timers().schedule(delay, () -> execute(task));
+    }
+
+    /** Creates an executor that runs tasks in order. Its callers bound their number. */
+    public SerialExecutor<Runnable> serial() {
+        return new SerialExecutor<>(
+                cluster.workers(), 64, Integer.MAX_VALUE, new SerialExecutor.Handler<>() {});
+    }
+
+    /** Polls a condition. The result is false if it has not come true within the limit. */
+    public CompletableFuture<Boolean> until(BooleanSupplier condition, Duration limit) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        poll(condition, Deadlines.after(now(), limit), result);
+        return result;
+    }
+
+    private void poll(BooleanSupplier condition, long end, CompletableFuture<Boolean> result) {
+        boolean met = condition.getAsBoolean();
+        if (met || now() >= end) {
+            result.complete(met);
+        } else {
+            schedule(RETRY, () -> poll(condition, end, result));
+        }
+    }
+
+    /** Makes an attempt after a pause. */
+    public <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> attempt) {
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        schedule(RETRY, () -> pause.complete(true));
+        return pause.thenCompose(over -> attempt.get());
+    }
+
+    /** Blocks until a future is done or a time has passed. */
+    public void awaitDone(CompletableFuture<?> future, Duration limit) {
+        if (!future.isDone()) {
+            CompletableFuture<Boolean> done = future.handle((value, failure) -> true);
+            Timers.Timer timer =
+                    shared.platform.timers().schedule(limit, () -> done.complete(false));
+            cluster.await(done);
+            timer.cancel();
+        }
+    }
+
+    /**
+     * Blocks for a result that depends on other nodes, and throws its failure with the caller's
+     * stack trace.
+     */
+    public <T> T await(CompletableFuture<T> future) {
+        cluster.await(future.handle((value, failure) -> true));
+        MpregException failure = future.isDone() ? OwnerFrames.failureOf(future) : stopping();
+        if (failure != null) {
+            throw MpregException.of(
+                    failure.code(),
+                    String.valueOf(failure.getMessage()),
+                    failure.details(),
+                    failure);
+        }
+        return future.join();
+    }
+
+    public static MpregException stopping() {
+        return MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+    }
+}

@@ -1,0 +1,109 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The members that share their queues. A member of the previous release keeps its own, and is none
+ * of them.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class QueueHosts {
+    private static final String KIND = "queue-host";
+
+    /** The longest wait for the catalogs of other nodes, after the start and after a join. */
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    private final OwnerContext context;
+    private final Cluster cluster;
+
+    /** The other hosts, each with whether it is leaving. */
+    private final Map<Member, Boolean> others = new ConcurrentHashMap<>();
+
+    private volatile long settledBy;
+    private volatile boolean hadPeers;
+    private volatile boolean leaving;
+
+    QueueHosts(OwnerContext context) {
+        this.context = context;
+        this.cluster = context.cluster();
+        unsettle();
+    }
+
+    /** Announces this node, and reports each other host once all its claims have arrived. */
+    void start(Consumer<Member> arrived) {
+        leaving(false);
+        cluster.onJoined(
+                member -> {
+                    unsettle();
+                    hadPeers = true;
+                });
+        cluster.catalog()
+                .watch(
+                        KIND,
+                        (member, key, value) -> {
+                            if (value == null) {
+                                others.remove(member);
+                            } else if (others.put(member, value[0] != 0) == null) {
+                                context.execute(
+                                        () -> {
+                                            if (hasCatalog(member)) {
+                                                arrived.accept(member);
+                                            }
+                                        });
+                            }
+                        });
+    }
+
+    private void unsettle() {
+        settledBy = Deadlines.after(context.now(), SETTLING);
+    }
+
+    /* Reading the catalog waits for the watchers of a snapshot. */
+    private boolean hasCatalog(Member member) {
+        return context.isSelf(member) || !cluster.describe(member).version().isEmpty();
+    }
+
+    /** Returns whether a name that this node does not know may count as free. */
+    public boolean isSettled() {
+        return context.now() >= settledBy
+                || (hadPeers && cluster.members().stream().allMatch(this::hasCatalog));
+    }
+
+    public CompletableFuture<Boolean> settled() {
+        return context.until(this::isSettled, SETTLING);
+    }
+
+    /** Returns the member that serializes creations: the first host of the view. */
+    public Member arbiter() {
+        return cluster.members().stream()
+                .filter(member -> context.isSelf(member) || others.containsKey(member))
+                .findFirst()
+                .orElse(cluster.self());
+    }
+
+    /** Returns the other members that take queues. */
+    public List<Member> successors() {
+        return cluster.members().stream()
+                .filter(member -> !others.getOrDefault(member, true))
+                .toList();
+    }
+
+    public boolean isLeaving() {
+        return leaving;
+    }
+
+    /** Announces whether this node refuses the queues of others. */
+    public void leaving(boolean value) {
+        leaving = value;
+        cluster.catalog().put(KIND, "leaving", new byte[] {(byte) (value ? 1 : 0)});
+    }
+}

@@ -1,0 +1,242 @@
+package io.mpreg.engine.queue.cluster.move;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.WriteResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Stores one batch in a queue of this node, even beyond its limits. Consumer groups are matched by
+ * name.
+ *
+ * <p><b>Threads.</b> Used by one worker at a time.
+ */
+final class BatchImport {
+    private final LiveQueue queue;
+    private final QueueStore store;
+    private final Durability level;
+    private final TransferBatch batch;
+
+    /** The groups here that stand for each group of the sender, one bit each. */
+    private final Map<Integer, Long> groups = new HashMap<>();
+
+    private final List<Part> parts = new ArrayList<>();
+
+    /** A message as it is stored here: all waiting copies, or one dead letter. */
+    private record Part(StoredMessage message, StoredCopies copies, CompletableFuture<Long> ref) {}
+
+    BatchImport(LiveQueue queue, TransferBatch batch) {
+        this.queue = queue;
+        this.store = queue.shared().store;
+        this.level = queue.settings().durability();
+        this.batch = batch;
+    }
+
+    /**
+     * Stores the batch, all of it or nothing, and makes it deliverable.
+     *
+     * @param known the messages that an earlier attempt has stored
+     */
+    CompletableFuture<Void> run(Set<Ulid> known, Executor workers) {
+        adoptDefinition();
+        List<StoredMark> marks =
+                batch.marks().stream()
+                        .map(
+                                mark ->
+                                        new StoredMark(
+                                                queue.number(),
+                                                mark.key(),
+                                                mark.id(),
+                                                mark.until()))
+                        .toList();
+        if (!marks.isEmpty()) {
+            store.putMarks(marks);
+        }
+        batch.messages().stream()
+                .filter(one -> !known.contains(one.message().head().id()))
+                .forEach(this::split);
+        store.drive();
+        return CompletableFuture.allOf(
+                        parts.stream()
+                                .map(
+                                        part ->
+                                                part.ref.thenComposeAsync(
+                                                        ref -> putProgress(ref, part.copies),
+                                                        part.copies.equals(StoredCopies.FRESH)
+                                                                ? Runnable::run
+                                                                : workers))
+                                .toArray(CompletableFuture<?>[]::new))
+                .whenCompleteAsync(
+                        (stored, failure) -> {
+                            if (failure == null) {
+                                accept(marks);
+                            } else {
+                                parts.forEach(
+                                        part ->
+                                                part.ref.thenAccept(
+                                                        ref ->
+                                                                store.finish(
+                                                                        ref,
+                                                                        QueueStore.ALL,
+                                                                        level,
+                                                                        QueueStore.Progress
+                                                                                .IGNORED)));
+                            }
+                        },
+                        workers);
+    }
+
+    private void adoptDefinition() {
+        for (StoredQueue.StoredGroup group : batch.definition().groups()) {
+            groups.put(
+                    group.bit(),
+                    group.name()
+                            .map(name -> queue.call(state -> state.groups().join(name).mask()))
+                            .orElseGet(queue::receivers));
+        }
+        Set<List<String>> bound =
+                queue.definition().bindings().stream()
+                        .map(QueueBinding::patterns)
+                        .collect(Collectors.toSet());
+        List<QueueBinding> missing =
+                batch.definition().bindings().stream()
+                        .filter(binding -> !bound.contains(binding.patterns()))
+                        .toList();
+        if (!missing.isEmpty()) {
+            missing.forEach(queue.bindings()::bind);
+            queue.save();
+        }
+    }
+
+    private long here(int group) {
+        return groups.getOrDefault(group, queue.receivers());
+    }
+
+    private void split(TransferBatch.Moved one) {
+        StoredHead head = one.message().head();
+        if (head.terms().isDirected()) {
+            put(one.message(), queue.receivers(), one.copies());
+            return;
+        }
+        long waiting = 0;
+        StoredCopies failures = StoredCopies.FRESH;
+        for (long rest = head.groups(); rest != 0; rest &= rest - 1) {
+            int group = Long.numberOfTrailingZeros(rest);
+            int bit = Long.numberOfTrailingZeros(here(group));
+            DeadLetterCause cause = one.copies().dead().get(group);
+            Integer failed = one.copies().failed().get(group);
+            if (cause != null) {
+                put(one.message(), 1L << bit, StoredCopies.FRESH.dead(bit, cause));
+            } else {
+                waiting |= here(group);
+                failures = failed == null ? failures : failures.failed(bit, failed);
+            }
+        }
+        if (waiting != 0 && !isDuplicate(head)) {
+            put(one.message(), waiting, failures);
+        }
+    }
+
+    /* With several groups, the message here may have been for other groups than this one. */
+    private boolean isDuplicate(StoredHead head) {
+        return !batch.handOver()
+                && head.terms().guarantee() == Guarantee.EXACTLY_ONCE
+                && Long.bitCount(queue.receivers()) == 1
+                && queue.call(
+                        state ->
+                                state.deduplication()
+                                                .find(
+                                                        state.deduplication()
+                                                                .lasting(head.terms(), head.id()),
+                                                        state.now())
+                                        != null);
+    }
+
+    private void put(StoredMessage from, long receivers, StoredCopies copies) {
+        StoredHead head = from.head();
+        StoredMessage message =
+                new StoredMessage(
+                        new StoredHead(
+                                queue.number(),
+                                head.id(),
+                                head.sentAt(),
+                                head.terms(),
+                                receivers,
+                                head.addressees()),
+                        from.content());
+        parts.add(new Part(message, copies, write(result -> store.put(message, level, result))));
+    }
+
+    private CompletableFuture<Void> putProgress(long ref, StoredCopies copies) {
+        List<WriteResult> writes = new ArrayList<>();
+        copies.failed()
+                .forEach(
+                        (group, times) ->
+                                writes.add(
+                                        write(
+                                                result ->
+                                                        store.failed(
+                                                                ref, group, times, level,
+                                                                result))));
+        copies.dead()
+                .forEach(
+                        (group, cause) ->
+                                writes.add(
+                                        write(
+                                                result ->
+                                                        store.deadLetter(
+                                                                ref, group, cause, level,
+                                                                result))));
+        copies.acknowledged()
+                .forEach(
+                        name ->
+                                writes.add(
+                                        write(
+                                                result ->
+                                                        store.acknowledged(
+                                                                ref, name, level, result))));
+        return CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static WriteResult write(Consumer<WriteResult> write) {
+        WriteResult result = new WriteResult();
+        try {
+            write.accept(result);
+        } catch (MpregException e) {
+            result.failed(e);
+        }
+        return result;
+    }
+
+    private void accept(List<StoredMark> marks) {
+        QueueRecovery recovery = QueueRecovery.into(queue);
+        marks.forEach(recovery::mark);
+        parts.forEach(
+                part ->
+                        recovery.message(
+                                part.ref.join(),
+                                part.message.head(),
+                                part.message.content().size(),
+                                part.copies));
+    }
+}

@@ -1,0 +1,201 @@
+package io.mpreg.engine.queue.cluster.move;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.cluster.directory.StepLoop;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.topic.TopicName;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Decides which queues leave this node: all of them at a hand-over, and each one that loses against
+ * another of its name.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class QueueMoves {
+    private static final Logger LOG = System.getLogger(QueueMoves.class.getName());
+
+    /** The number of queues that move at a time. */
+    private static final int PARALLEL = 8;
+
+    private static final Duration ANSWER = Duration.ofSeconds(20);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+    private final OwnerContext context;
+    private final QueueDirectory directory;
+    private final QueueArrivals arrivals;
+    private final StepLoop loop;
+
+    /** The names to look at. */
+    private final Set<String> due = new ConcurrentSkipListSet<>();
+
+    /** The names whose last move has failed a moment ago. */
+    private final Set<String> resting = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger moving = new AtomicInteger();
+    private final LongAdder merged = new LongAdder();
+    private final LongAdder handedOver = new LongAdder();
+    private volatile CompletableFuture<Boolean> handOver = CompletableFuture.completedFuture(true);
+    private int turn;
+
+    public QueueMoves(OwnerContext context, QueueDirectory directory) {
+        this.context = context;
+        this.directory = directory;
+        this.arrivals = new QueueArrivals(context, directory);
+        this.loop = new StepLoop(context, this::step);
+        directory.watch(this::check);
+    }
+
+    /**
+     * Moves this node's queues to the other members, and waits for at most the time that the
+     * settings allow.
+     */
+    public void handOver() {
+        directory.hosts().leaving(true);
+        Duration limit = context.settings().handOverTime();
+        List<String> names =
+                context.host().allOwn().stream()
+                        .map(LiveQueue::name)
+                        .filter(name -> !name.startsWith(TopicName.CONTROL_PREFIX))
+                        .toList();
+        if (limit.isZero() || names.isEmpty() || directory.hosts().successors().isEmpty()) {
+            return;
+        }
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        synchronized (this) {
+            handOver = done;
+            due.addAll(names);
+        }
+        loop.wake();
+        context.awaitDone(done.thenCompose(all -> context.cluster().catalog().propagated()), limit);
+        if (done.complete(false)) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the hand-over of the queues has not ended within {0} ms (mpreg.queue.hand-over-time); the rest waits for this node''s return",
+                    limit.toMillis());
+        }
+    }
+
+    /** Ends the hand-overs of other nodes that have broken off. */
+    public void tidy() {
+        arrivals.tidy();
+    }
+
+    /** Reports each metric with its name. */
+    public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
+        registry.accept("queue.cluster.merged", merged::sum);
+        registry.accept("queue.cluster.handedOver", handedOver::sum);
+    }
+
+    private void check(String name) {
+        if (directory.mergeTarget(name) != null && due.add(name)) {
+            loop.wake();
+        }
+    }
+
+    private synchronized void step() {
+        for (Iterator<String> names = due.iterator();
+                names.hasNext() && moving.get() < PARALLEL; ) {
+            String name = names.next();
+            names.remove();
+            LiveQueue queue = context.host().own(name);
+            if (queue != null
+                    && !queue.isLeaving()
+                    && !queue.isClosed()
+                    && !resting.contains(name)) {
+                consider(queue);
+            }
+        }
+        if (due.isEmpty() && moving.get() == 0) {
+            handOver.complete(true);
+        }
+    }
+
+    private void consider(LiveQueue queue) {
+        Member survivor = directory.mergeTarget(queue.name());
+        List<Member> successors = directory.hosts().successors();
+        if (survivor != null) {
+            move(queue, survivor, true);
+        } else if (!handOver.isDone()
+                && !successors.isEmpty()
+                && directory.served(queue.name()) == queue) {
+            move(queue, successors.get(Math.floorMod(turn++, successors.size())), false);
+        }
+    }
+
+    private void move(LiveQueue queue, Member to, boolean merge) {
+        String name = queue.name();
+        moving.incrementAndGet();
+        resting.add(name);
+        queue.beginLeaving();
+        directory.refresh(name);
+        new QueueDeparture(
+                        context,
+                        queue,
+                        merge ? "" : to.node(),
+                        batch -> carry(to, batch, context.now()))
+                .run()
+                .whenComplete(
+                        (messages, failure) -> {
+                            Runnable again =
+                                    () -> {
+                                        resting.remove(name);
+                                        check(name);
+                                    };
+                            if (failure == null) {
+                                (merge ? merged : handedOver).increment();
+                                LOG.log(
+                                        Logger.Level.INFO,
+                                        merge
+                                                ? "queue ''{0}'' existed twice; its {1} messages here are now in the queue on node ''{2}'', whose settings apply"
+                                                : "queue ''{0}'' is handed over with {1} messages to node ''{2}''",
+                                        name,
+                                        messages,
+                                        LogText.of(to.node()));
+                                again.run();
+                            } else {
+                                LOG.log(
+                                        Logger.Level.WARNING,
+                                        "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",
+                                        name,
+                                        LogText.of(to.node()),
+                                        LogText.of(OwnerFrames.typed(failure).getMessage()));
+                                context.schedule(AFTER_FAILURE, again);
+                            }
+                            moving.decrementAndGet();
+                            loop.wake();
+                        });
+    }
+
+    /* The leader of a replicated queue of that name may be this node. */
+    private CompletableFuture<byte[]> carry(Member to, byte[] batch, long since) {
+        if (context.isSelf(to)) {
+            return arrivals.receive(to, batch);
+        }
+        CompletableFuture<byte[]> answer =
+                context.cluster().ask(to, Lane.BULK, OwnerFrames.TRANSFER, batch, ANSWER);
+        MpregException unsent = OwnerFrames.failureOf(answer);
+        boolean full =
+                unsent != null
+                        && unsent.code() == ErrorCode.LIMIT_REACHED
+                        && context.now() - since < ANSWER.toMillis();
+        return full ? context.later(() -> carry(to, batch, since)) : answer;
+    }
+}

@@ -1,0 +1,77 @@
+package io.mpreg.engine.queue.cluster.move;
+
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A part of a queue on its way to another node.
+ *
+ * @param handOver true if the receiver is to create the queue, false if it has one of that name
+ * @param first true for the first batch of an attempt, which may repeat the last one of an earlier
+ *     attempt
+ */
+record TransferBatch(
+        StoredQueue definition,
+        boolean handOver,
+        boolean first,
+        boolean last,
+        List<Moved> messages,
+        List<StoredMark> marks) {
+    /** A message with the progress of its copies, by the sender's groups. */
+    record Moved(StoredMessage message, StoredCopies copies) {}
+
+    /** Encodes the batch with the sender's time, against which its times count. */
+    byte[] toBytes(long millis) {
+        return OwnerFrames.write(
+                out -> {
+                    out.number(millis).number(messages.size());
+                    for (Moved one : messages) {
+                        OwnerFrames.putMessage(out, one.message);
+                        OwnerFrames.putBytes(out, RecordForms.bytes(one.copies));
+                    }
+                    out.number(marks.size());
+                    marks.forEach(mark -> OwnerFrames.putBytes(out, RecordForms.bytes(mark)));
+                    OwnerFrames.putBytes(out, RecordForms.bytes(definition))
+                            .octet(handOver ? 1 : 0)
+                            .octet(first ? 1 : 0)
+                            .octet(last ? 1 : 0);
+                });
+    }
+
+    static TransferBatch of(byte[] bytes, long millis) {
+        BinaryReader in = OwnerFrames.read(bytes);
+        long ahead = in.number() - millis;
+        List<Moved> messages = new ArrayList<>();
+        for (long i = in.number(); i > 0; i--) {
+            messages.add(
+                    new Moved(
+                            OwnerFrames.message(in, ahead),
+                            RecordForms.copies(OwnerFrames.bytes(in))));
+        }
+        List<StoredMark> marks = new ArrayList<>();
+        for (long i = in.number(); i > 0; i--) {
+            StoredMark mark = RecordForms.mark(OwnerFrames.bytes(in));
+            marks.add(
+                    new StoredMark(
+                            mark.queue(),
+                            mark.key(),
+                            mark.id(),
+                            Deadlines.after(mark.until(), -ahead)));
+        }
+        return new TransferBatch(
+                RecordForms.queue(OwnerFrames.bytes(in)),
+                in.octet() != 0,
+                in.octet() != 0,
+                in.octet() != 0,
+                messages,
+                marks);
+    }
+}

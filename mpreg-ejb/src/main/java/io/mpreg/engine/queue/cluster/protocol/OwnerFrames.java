@@ -1,0 +1,103 @@
+package io.mpreg.engine.queue.cluster.protocol;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.json.Json;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The types of the frames about queues, and their common fields. */
+public final class OwnerFrames {
+    public static final FrameType RESERVE = new FrameType(56, "reserve a queue name");
+    public static final FrameType RELEASE = new FrameType(57, "release a queue name");
+    public static final FrameType AWAY = new FrameType(58, "queues of absent nodes");
+    public static final FrameType OPERATION = new FrameType(59, "queue operation");
+    public static final FrameType SENDS = new FrameType(60, "send to a queue");
+    public static final FrameType TO_OWNER = new FrameType(61, "requests of consumers");
+    public static final FrameType TO_CONSUMERS = new FrameType(62, "deliveries");
+    public static final FrameType TRANSFER = new FrameType(63, "move a queue");
+
+    private OwnerFrames() {}
+
+    public static byte[] write(Consumer<BinaryWriter> fields) {
+        BinaryWriter out = new BinaryWriter().begin(0);
+        fields.accept(out);
+        return out.end().toBytes();
+    }
+
+    public static BinaryReader read(byte[] bytes) {
+        BinaryReader in = new BinaryReader(bytes, 0, bytes.length, null);
+        in.next();
+        return in;
+    }
+
+    public static BinaryWriter putBytes(BinaryWriter out, byte[] bytes) {
+        return out.number(bytes.length).rest(bytes);
+    }
+
+    public static byte[] bytes(BinaryReader in) {
+        return in.bytes(in.number());
+    }
+
+    /** Writes a message in the form in which it is stored. */
+    public static void putMessage(BinaryWriter out, StoredMessage message) {
+        putBytes(out, RecordForms.header(message, 0));
+        putBytes(out, message.content().payload().bytes());
+    }
+
+    /** Reads a message from a node whose clock is {@code ahead} milliseconds ahead. */
+    public static StoredMessage message(BinaryReader in, long ahead) {
+        byte[] header = bytes(in);
+        return new StoredMessage(
+                RecordForms.head(header, ahead).head(), RecordForms.content(header, bytes(in)));
+    }
+
+    /** Writes a failure with its details. */
+    public static void putFailure(BinaryWriter out, Throwable failure) {
+        MpregException typed = typed(failure);
+        putBytes(
+                out.text(typed.code().id()).text(String.valueOf(typed.getMessage())),
+                Json.write(typed.details()));
+    }
+
+    public static MpregException failure(BinaryReader in) {
+        ErrorCode code = ErrorCode.of(in.text()).orElse(ErrorCode.INTERNAL);
+        String text = in.text();
+        Map<String, Object> details = new HashMap<>();
+        if (Json.parse(bytes(in)) instanceof Map<?, ?> fields) {
+            fields.forEach((name, value) -> details.put(name.toString(), value));
+        }
+        return code == ErrorCode.LIMIT_REACHED
+                ? MpregLimitException.refusal(text, details)
+                : MpregException.of(code, text, details);
+    }
+
+    /** Returns the failure of a future as an error with a code. */
+    public static MpregException typed(Throwable failure) {
+        Throwable cause = Futures.unwrap(failure);
+        return cause instanceof MpregException known
+                ? known
+                : MpregException.of(
+                        ErrorCode.INTERNAL,
+                        "the queue operation failed: " + cause,
+                        Map.of(),
+                        cause);
+    }
+
+    /** Returns the failure of a future; null if it has succeeded or is not done. */
+    public static @Nullable MpregException failureOf(CompletableFuture<?> future) {
+        return future.isCompletedExceptionally()
+                ? future.handle((value, failure) -> typed(failure)).join()
+                : null;
+    }
+}

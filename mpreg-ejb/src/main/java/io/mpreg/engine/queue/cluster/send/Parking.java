@@ -1,0 +1,171 @@
+package io.mpreg.engine.queue.cluster.send;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueCreation;
+import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The messages that wait in this node's store for a queue elsewhere: parked sends, and those of
+ * committed transactions. Each such queue has a parking queue here, which is deleted once it is
+ * unused.
+ *
+ * <p><b>Threads.</b> Thread-safe. Its lock guards the creation and deletion of parking queues.
+ */
+public final class Parking {
+    private static final String CONTENT_TYPE = "application/vnd.mpreg.parked";
+    final OwnerContext context;
+    final QueueDirectory directory;
+    final QueueCreation creation;
+    final SendCarrier carrier;
+    private final Map<String, ParkedMessages> byTarget = new ConcurrentHashMap<>();
+
+    Parking(
+            OwnerContext context,
+            QueueDirectory directory,
+            QueueCreation creation,
+            SendCarrier carrier) {
+        this.context = context;
+        this.directory = directory;
+        this.creation = creation;
+        this.carrier = carrier;
+        for (LiveQueue queue : context.host().allOwn()) {
+            if (queue.name().startsWith(OwnerSettings.PARKED)) {
+                String target = queue.name().substring(OwnerSettings.PARKED.length());
+                byTarget.put(target, new ParkedMessages(this, target, queue));
+            }
+        }
+        directory.watch(
+                name -> Optional.ofNullable(byTarget.get(name)).ifPresent(ParkedMessages::wake));
+    }
+
+    /** Returns a send in the form in which a parking queue stores it. */
+    public static QueueSend wrap(QueueSend send) {
+        return wrap(new SendRun.Item(send, false));
+    }
+
+    private static QueueSend wrap(SendRun.Item item) {
+        MessageContent content = item.send().content();
+        Headers headers =
+                content.headers()
+                        .correlationId()
+                        .map(id -> Headers.of(Headers.CORRELATION_ID, id))
+                        .orElse(Headers.NONE);
+        return new QueueSend(
+                item.send().id(),
+                new MessageContent(
+                        Optional.empty(),
+                        headers,
+                        new Payload(CONTENT_TYPE, OwnerFrames.write(item::write))),
+                DeliveryTerms.PLAIN,
+                true);
+    }
+
+    /**
+     * Returns the pinned queue of this node's store that takes a transaction's message for a queue:
+     * that queue itself, or its parking queue.
+     */
+    public LiveQueue pinDestination(String target) {
+        ParkedMessages parked = byTarget.get(target);
+        LiveQueue own = parked != null && parked.size() > 0 ? null : directory.pinOwn(target);
+        return own != null ? own : pin(target).queue;
+    }
+
+    /**
+     * Forwards the messages that a transaction has stored, and waits while their owners take them.
+     */
+    public void forward(Collection<String> targets) {
+        context.awaitDone(
+                CompletableFuture.allOf(
+                        targets.stream()
+                                .map(byTarget::get)
+                                .filter(Objects::nonNull)
+                                .map(ParkedMessages::flush)
+                                .toArray(CompletableFuture<?>[]::new)),
+                context.settings().ownerWait());
+    }
+
+    private synchronized ParkedMessages pin(String target) {
+        ParkedMessages parked = byTarget.get(target);
+        if (parked == null) {
+            QueueSettings settings =
+                    QueueArguments.settings(
+                            QueueSpec.builder(target)
+                                    .durability(Durability.DISK)
+                                    .dedupe(Dedupe.OFF)
+                                    .timeToLive(Duration.ZERO)
+                                    .build(),
+                            context.shared().settings.queue());
+            parked =
+                    new ParkedMessages(
+                            this,
+                            target,
+                            context.host()
+                                    .adopt(
+                                            StoredQueue.fresh(
+                                                    OwnerSettings.PARKED + target, settings, "")));
+            byTarget.put(target, parked);
+        }
+        parked.pin();
+        return parked;
+    }
+
+    CompletableFuture<SendReceipt> park(String target, SendRun.Item item) {
+        try {
+            return pin(target).add(wrap(item));
+        } catch (MpregException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Returns whether parked sends wait, which later ones must not overtake. */
+    boolean isAhead(String target) {
+        ParkedMessages parked = byTarget.get(target);
+        return parked != null && parked.isAhead();
+    }
+
+    /** Returns whether later sends had better wait than be parked too, so that the parking ends. */
+    boolean isAlmostThrough(String target) {
+        ParkedMessages parked = byTarget.get(target);
+        return parked == null || parked.isAlmostThrough();
+    }
+
+    long size() {
+        return byTarget.values().stream().mapToLong(ParkedMessages::size).sum();
+    }
+
+    synchronized void tidy() {
+        byTarget.forEach(
+                (target, parked) -> {
+                    if (parked.isUnused()) {
+                        byTarget.remove(target);
+                        parked.queue.close();
+                        context.host().remove(parked.queue, "");
+                    } else {
+                        parked.wake();
+                    }
+                });
+    }
+}

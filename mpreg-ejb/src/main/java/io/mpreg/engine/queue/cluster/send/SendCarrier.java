@@ -1,0 +1,96 @@
+package io.mpreg.engine.queue.cluster.send;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.wire.bin.BinaryReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Carries runs to the owner of their queue, which may be this node, and their outcomes back.
+ *
+ * <p><b>Threads.</b> Thread-safe. The runs of each member are written in order, on a worker.
+ */
+final class SendCarrier {
+    private static final Duration ANSWER = Duration.ofSeconds(25);
+    private final OwnerContext context;
+    private final QueueDirectory directory;
+    private final Map<Member, SerialExecutor<Runnable>> senders = new ConcurrentHashMap<>();
+    private final Map<LiveQueue, Map<String, SendIntake>> intakes = new ConcurrentHashMap<>();
+
+    SendCarrier(OwnerContext context, QueueDirectory directory) {
+        this.context = context;
+        this.directory = directory;
+        context.cluster().onRequest(OwnerFrames.SENDS, this::received);
+        context.cluster().onLost(senders::remove);
+    }
+
+    /** Sends a run. The result has an outcome for each send, and never fails. */
+    CompletableFuture<List<SendOutcome>> send(Member owner, SendRun run) {
+        if (context.isSelf(owner)) {
+            return write(owner, run);
+        }
+        return context.cluster()
+                .ask(
+                        owner,
+                        Lane.MESSAGES,
+                        OwnerFrames.SENDS,
+                        run.toBytes(context.shared().millis()),
+                        ANSWER)
+                .thenApply(
+                        reply -> {
+                            BinaryReader in = OwnerFrames.read(reply);
+                            return run.items().stream()
+                                    .map(item -> SendOutcome.read(in, item.send()))
+                                    .toList();
+                        })
+                .exceptionally(
+                        failure ->
+                                run.all(
+                                        OwnerFrames.typed(failure).code() == ErrorCode.LIMIT_REACHED
+                                                ? SendOutcome.NOT_TAKEN
+                                                : SendOutcome.UNKNOWN));
+    }
+
+    /** Forgets the queues that are closed. */
+    void tidy() {
+        intakes.keySet().removeIf(LiveQueue::isClosed);
+    }
+
+    private CompletableFuture<byte[]> received(Member from, byte[] request) {
+        long millis = context.shared().millis();
+        int size = request.length;
+        context.memory().add(size);
+        // The store's thread must not write the reply to a socket.
+        return CompletableFuture.completedFuture(request)
+                .thenComposeAsync(
+                        bytes -> write(from, SendRun.of(bytes, millis)),
+                        senders.computeIfAbsent(from, key -> context.serial())::offer)
+                .whenComplete((outcomes, failure) -> context.memory().release(size))
+                .thenApplyAsync(
+                        outcomes ->
+                                OwnerFrames.write(out -> outcomes.forEach(one -> one.write(out))),
+                        context::execute);
+    }
+
+    private CompletableFuture<List<SendOutcome>> write(Member from, SendRun run) {
+        LiveQueue queue = directory.pin(run.queue());
+        if (queue == null) {
+            return CompletableFuture.completedFuture(run.all(SendOutcome.NOT_TAKEN));
+        }
+        return queue.unpinAfter(
+                () ->
+                        intakes.computeIfAbsent(queue, key -> new ConcurrentHashMap<>())
+                                .computeIfAbsent(from.node(), node -> new SendIntake(queue, node))
+                                .write(run));
+    }
+}

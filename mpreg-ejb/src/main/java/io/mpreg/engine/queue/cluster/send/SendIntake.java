@@ -1,0 +1,158 @@
+package io.mpreg.engine.queue.cluster.send;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.state.QueueContents;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The runs of one node into one queue, at its owner. It refuses runs after a gap, and recognises
+ * repeats unless the queue's replicas do.
+ *
+ * <p><b>Threads.</b> Thread-safe; the runs of an epoch come one at a time.
+ */
+final class SendIntake {
+    /** As many ids as a sender has unconfirmed. */
+    private static final int REMEMBERED = (SendLine.MAX_RUNS + 1) * SendRun.MAX_ITEMS;
+
+    private final LiveQueue queue;
+    private final SendOrigin first;
+    private final SendOrigin repeated;
+    private final boolean replicated;
+
+    // Guarded by this.
+    private final Position direct = new Position();
+    private final Position parked = new Position();
+    private long[] recent = new long[4];
+    private long stored;
+
+    private static final class Position {
+        long epoch;
+        long next;
+        int open;
+    }
+
+    SendIntake(LiveQueue queue, String node) {
+        this.queue = queue;
+        this.first = new SendOrigin(node, false);
+        this.repeated = new SendOrigin(node, true);
+        this.replicated = queue.settings().replicas() > 1;
+    }
+
+    /** Writes a run, and returns an outcome for each send. It may wait for room in the store. */
+    CompletableFuture<List<SendOutcome>> write(SendRun run) {
+        if (!begin(run)) {
+            return CompletableFuture.completedFuture(run.all(SendOutcome.NOT_TAKEN));
+        }
+        Set<Ulid> known = replicated ? Set.of() : storedBefore(run);
+        SendOutcome[] outcomes = new SendOutcome[run.items().size()];
+        Arrays.fill(outcomes, SendOutcome.NOT_TAKEN);
+        CompletableFuture<List<SendOutcome>> all = new CompletableFuture<>();
+        AtomicInteger open = new AtomicInteger(1);
+        Runnable done =
+                () -> {
+                    if (open.decrementAndGet() == 0) {
+                        end(run, outcomes);
+                        all.complete(Arrays.asList(outcomes));
+                    }
+                };
+        for (int i = 0; i < outcomes.length; i++) {
+            int index = i;
+            SendRun.Item item = run.items().get(i);
+            if (item.repeat() && known.contains(item.send().id())) {
+                outcomes[i] =
+                        SendOutcome.of(item.send().receipt(queue.settings().durability(), false));
+                continue;
+            }
+            try {
+                CompletableFuture<SendReceipt> written =
+                        item.send().writeTo(queue, item.repeat() ? repeated : first, false);
+                open.incrementAndGet();
+                written.whenComplete(
+                        (receipt, failure) -> {
+                            outcomes[index] =
+                                    failure == null
+                                            ? SendOutcome.of(receipt)
+                                            : SendOutcome.of(OwnerFrames.typed(failure), true);
+                            done.run();
+                        });
+            } catch (RuntimeException e) {
+                outcomes[i] = SendOutcome.of(OwnerFrames.typed(e), false);
+                if (run.parked() || outcomes[i].refusal() == null) {
+                    endEpoch(run);
+                    break;
+                }
+            }
+        }
+        done.run();
+        return all;
+    }
+
+    private Position position(SendRun run) {
+        return run.parked() ? parked : direct;
+    }
+
+    /* A new epoch waits for the outcomes of the last one, which it may repeat. */
+    private synchronized boolean begin(SendRun run) {
+        Position at = position(run);
+        boolean follows =
+                run.sequence() == 0
+                        ? at.open == 0
+                        : run.epoch() == at.epoch && run.sequence() == at.next;
+        if (follows) {
+            at.epoch = run.epoch();
+            at.next = run.sequence() + 1;
+            at.open++;
+        }
+        return follows;
+    }
+
+    private synchronized void endEpoch(SendRun run) {
+        position(run).next = 0;
+    }
+
+    private synchronized void end(SendRun run, SendOutcome[] outcomes) {
+        position(run).open--;
+        for (int i = 0; i < outcomes.length && !replicated; i++) {
+            SendReceipt receipt = outcomes[i].receipt();
+            if (receipt != null && !receipt.duplicate()) {
+                if (stored == recent.length) {
+                    recent = Arrays.copyOf(recent, Math.min(REMEMBERED, 2 * recent.length));
+                }
+                recent[(int) (stored++ % REMEMBERED)] = fingerprint(receipt.messageId());
+            }
+        }
+    }
+
+    /* After a restart or a move, only the messages in the queue can tell. */
+    private Set<Ulid> storedBefore(SendRun run) {
+        Set<Ulid> repeats = new HashSet<>();
+        for (SendRun.Item item : run.items()) {
+            if (item.repeat()) {
+                repeats.add(item.send().id());
+            }
+        }
+        if (!repeats.isEmpty()) {
+            Set<Ulid> held = queue.call(state -> QueueContents.held(state, repeats));
+            repeats.removeIf(id -> !held.contains(id) && !isRecent(fingerprint(id)));
+        }
+        return repeats;
+    }
+
+    private synchronized boolean isRecent(long fingerprint) {
+        return Arrays.stream(recent, 0, (int) Math.min(stored, REMEMBERED))
+                .anyMatch(one -> one == fingerprint);
+    }
+
+    private static long fingerprint(Ulid id) {
+        return id.high() * 0x9E3779B97F4A7C15L + id.low();
+    }
+}

@@ -1,0 +1,235 @@
+package io.mpreg.engine.queue.cluster.send;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueLocation;
+import io.mpreg.engine.queue.cluster.directory.StepLoop;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.time.Deadlines;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open sends of this node to one queue, in order. Several runs are under way at a time. At the
+ * first send that the owner does not take, the line holds until all runs are answered, and then
+ * repeats from the oldest, at whichever node owns the queue by then.
+ *
+ * <p><b>Threads.</b> Any thread adds; all else happens in the steps of one loop.
+ */
+final class SendLine {
+    static final int MAX_RUNS = 8;
+    private final ForwardedSends sends;
+    private final OwnerContext context;
+    private final String queue;
+    private final StepLoop loop;
+
+    // Guarded by this.
+    private final List<OpenSend> added = new ArrayList<>();
+    private boolean retired;
+
+    private final ArrayDeque<OpenSend> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Flight> flights = new ArrayDeque<>();
+    private final ArrayDeque<OpenSend> repeats = new ArrayDeque<>(0);
+    private @Nullable CompletableFuture<Boolean> creation;
+
+    /** The addressee of the present epoch. */
+    private @Nullable Member owner;
+
+    private long epoch;
+    private long sequence;
+    private long resumeAt = Long.MIN_VALUE;
+
+    private record Flight(List<OpenSend> sends, CompletableFuture<List<SendOutcome>> outcomes) {}
+
+    SendLine(ForwardedSends sends, OwnerContext context, String queue) {
+        this.sends = sends;
+        this.context = context;
+        this.queue = queue;
+        this.loop = new StepLoop(context, this::step);
+    }
+
+    /** Adds a send; returns false if the line has ended. */
+    boolean add(OpenSend send) {
+        synchronized (this) {
+            if (retired) {
+                return false;
+            }
+            added.add(send);
+        }
+        loop.wake();
+        return true;
+    }
+
+    StepLoop loop() {
+        return loop;
+    }
+
+    private void step() {
+        QueueLocation location = sends.directory.locate(queue);
+        collect(sends.isClosed() || location.supersedes(owner));
+        synchronized (this) {
+            if (!added.isEmpty()) {
+                waiting.addAll(added);
+                added.clear();
+            }
+            if (waiting.isEmpty() && flights.isEmpty()) {
+                retired = true;
+                sends.retire(queue, this);
+                return;
+            }
+        }
+        if (repeats.isEmpty() && created()) {
+            while (!waiting.isEmpty() && advance(sends.directory.locate(queue))) {
+                // Each turn sends a run, or ends the oldest send.
+            }
+        }
+        if (flights.isEmpty()) {
+            if (waiting.isEmpty()) {
+                loop.wake();
+            } else {
+                loop.wakeAfter(OwnerContext.RETRY);
+            }
+        }
+    }
+
+    /** Handles the answered runs, or all runs if their answers are of no more use. */
+    private void collect(boolean abandon) {
+        while (!flights.isEmpty() && (abandon || flights.element().outcomes.isDone())) {
+            Flight flight = flights.remove();
+            List<SendOutcome> outcomes =
+                    flight.outcomes.getNow(
+                            Collections.nCopies(flight.sends.size(), SendOutcome.UNKNOWN));
+            sends.inFlight.addAndGet(-outcomes.size());
+            // The threads of the senders are woken once for the run.
+            context.shared()
+                    .batches
+                    .during(
+                            () -> {
+                                for (int i = 0; i < outcomes.size(); i++) {
+                                    settle(flight.sends.get(i), outcomes.get(i));
+                                }
+                            });
+        }
+        if (flights.isEmpty() && !repeats.isEmpty()) {
+            sends.repeated.add(repeats.size());
+            while (!repeats.isEmpty()) {
+                waiting.addFirst(repeats.removeLast());
+            }
+            owner = null;
+            resumeAt = Deadlines.after(context.now(), OwnerContext.RETRY);
+        }
+    }
+
+    private void settle(OpenSend send, SendOutcome outcome) {
+        if (outcome.receipt() != null) {
+            sends.confirm(send, outcome.receipt());
+        } else if (outcome.refusal() != null) {
+            sends.fail(send, outcome.refusal());
+        } else {
+            send.uncertain |= outcome.uncertain();
+            repeats.add(send);
+        }
+    }
+
+    /**
+     * Returns whether no creation is under way. A failed one fails the waiting sends of its sender.
+     */
+    private boolean created() {
+        if (creation != null && (creation.isDone() || sends.isClosed())) {
+            MpregException failure = OwnerFrames.failureOf(creation);
+            creation = null;
+            SendOptions asked = waiting.element().options;
+            while (failure != null
+                    && !waiting.isEmpty()
+                    && waiting.element().options.equals(asked)) {
+                sends.fail(waiting.remove(), failure);
+            }
+        }
+        return creation == null;
+    }
+
+    /** Acts on the oldest waiting send; returns false if it has to wait. */
+    private boolean advance(QueueLocation location) {
+        OpenSend oldest = waiting.element();
+        Member to = location.owner();
+        if (!flights.isEmpty()) {
+            return to != null
+                    && to.equals(owner)
+                    && flights.size() < MAX_RUNS
+                    && sends.allowsMoreInFlight()
+                    && launch(to);
+        }
+        boolean overdue =
+                sends.isClosed()
+                        || location.isOverdue(context.now() - oldest.since, context.settings());
+        boolean behind = sends.parking.isAhead(queue) && parks(oldest);
+        if (location.state() == QueueLocation.State.ABSENT && !overdue) {
+            return missing(oldest);
+        }
+        if (parks(oldest) && (overdue || (behind && !sends.parking.isAlmostThrough(queue)))) {
+            sends.park(queue, waiting.remove());
+            return true;
+        }
+        // An owner that confirms runs is only slow.
+        if (overdue && (sends.isClosed() || to == null || !to.equals(owner))) {
+            sends.refused.increment();
+            sends.fail(waiting.remove(), location.refusal(queue, oldest.uncertain));
+            return true;
+        }
+        return to != null && !behind && context.now() >= resumeAt && launch(to);
+    }
+
+    private boolean parks(OpenSend send) {
+        return send.send.terms().guarantee() != Guarantee.FIRE_AND_FORGET
+                && (send.options.park() || context.settings().parks(queue));
+    }
+
+    private boolean missing(OpenSend oldest) {
+        if (oldest.options.creates()) {
+            creation = loop.wakeWhen(sends.creation.createFor(queue, oldest.options.sender()));
+            return false;
+        }
+        sends.fail(waiting.remove(), MpregRequestException.notFound("queue", queue));
+        return true;
+    }
+
+    /** Sends the next run; returns false if the oldest send must stay behind parked ones. */
+    private boolean launch(Member to) {
+        boolean parkedAhead = sends.parking.isAhead(queue);
+        List<OpenSend> run = new ArrayList<>();
+        List<SendRun.Item> items = new ArrayList<>();
+        long bytes = 0;
+        while (!waiting.isEmpty()
+                && run.size() < SendRun.MAX_ITEMS
+                && bytes < SendRun.FULL_BYTES
+                && !(parkedAhead && parks(waiting.element()))) {
+            OpenSend next = waiting.remove();
+            run.add(next);
+            items.add(next.item());
+            bytes += next.bytes;
+        }
+        if (run.isEmpty()) {
+            return false;
+        }
+        if (!to.equals(owner)) {
+            owner = to;
+            epoch = sends.epochs.incrementAndGet();
+            sequence = 0;
+        }
+        sends.inFlight.addAndGet(run.size());
+        flights.add(
+                new Flight(
+                        run,
+                        loop.wakeWhen(
+                                sends.carrier.send(
+                                        to, new SendRun(queue, epoch, sequence++, false, items)))));
+        return true;
+    }
+}

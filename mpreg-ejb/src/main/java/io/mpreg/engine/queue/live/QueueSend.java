@@ -1,0 +1,80 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A checked message that has its id, on the way to a queue on any node.
+ *
+ * @param ownLife true if the sender has set a time to live, even an endless one
+ * @param resent true if it comes from another queue, and so is no duplicate
+ * @param deadReason if not empty, the message becomes a dead letter for this reason
+ */
+public record QueueSend(
+        Ulid id,
+        MessageContent content,
+        DeliveryTerms terms,
+        boolean ownLife,
+        boolean resent,
+        String deadReason) {
+    /** Creates the send of a client. */
+    public QueueSend(Ulid id, MessageContent content, DeliveryTerms terms, boolean ownLife) {
+        this(id, content, terms, ownLife, false, "");
+    }
+
+    /** Creates the send of a dead letter. */
+    public static QueueSend dead(Ulid id, MessageContent content, String reason) {
+        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason);
+    }
+
+    /** Adds the send time, the consumer groups and the queue's defaults. */
+    public StoredMessage stamped(LiveQueue queue, SendOrigin origin) {
+        long now = queue.shared().millis();
+        StoredHead head =
+                new StoredHead(
+                        queue.number(),
+                        id,
+                        now,
+                        terms.in(queue.settings(), now, ownLife),
+                        deadReason.isEmpty() ? queue.receivers() : 1);
+        return new StoredMessage(head, content, Optional.empty(), origin);
+    }
+
+    /**
+     * Starts the write to a queue of this node.
+     *
+     * @param drive true for a blocking caller, whose thread may do the write
+     */
+    public CompletableFuture<SendReceipt> writeTo(
+            LiveQueue queue, SendOrigin origin, boolean drive) {
+        QueueWriter writer = queue.writer();
+        if (!deadReason.isEmpty()) {
+            return writer.deadLetter(id, content, deadReason)
+                    .thenApply(stored -> receipt(queue.settings().durability(), false));
+        }
+        StoredMessage message = stamped(queue, origin);
+        if (resent) {
+            return writer.resend(message, () -> {});
+        }
+        return drive ? writer.sendAndDrive(message) : writer.send(message);
+    }
+
+    /** Returns the receipt of this message, if it is no duplicate. */
+    public SendReceipt receipt(Durability durability, boolean parked) {
+        return new SendReceipt(
+                id,
+                QueueEvents.correlation(content, id).toString(),
+                false,
+                durability,
+                false,
+                parked);
+    }
+}

@@ -1,0 +1,123 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.spi.Addressee;
+import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The messages of a queue as a whole, for moving them to another node. Its methods run within a
+ * step.
+ *
+ * @param messages the unfinished messages and the dead letters, in the order of delivery
+ * @param marks the deduplication keys whose window is open
+ */
+public record QueueContents(List<Held> messages, List<StoredMark> marks) {
+    /** A message as recovery would find it. */
+    public record Held(long ref, StoredHead head, int size, StoredCopies copies) {}
+
+    /** Takes back all deliveries of a closed queue, and returns its contents. */
+    public static QueueContents of(QueueState state, int queue, long millis) {
+        state.inFlight.select(any -> true).forEach(state::giveBack);
+        Map<Copy, DeadLetterCause> causes = new HashMap<>();
+        dead(state).forEach(dead -> causes.put(dead.copy(), dead.cause()));
+        Map<Long, List<Copy>> byMessage =
+                all(state)
+                        .sorted(Comparator.comparingLong(copy -> copy.order))
+                        .collect(
+                                Collectors.groupingBy(
+                                        Copy::ref, LinkedHashMap::new, Collectors.toList()));
+        return new QueueContents(
+                byMessage.values().stream()
+                        .map(copies -> describe(state, queue, copies, causes))
+                        .toList(),
+                state.deduplication().openMarks(queue, state.now(), millis));
+    }
+
+    private static Held describe(
+            QueueState state, int queue, List<Copy> copies, Map<Copy, DeadLetterCause> causes) {
+        Copy first = copies.get(0);
+        long groups = first.terms.isDirected() ? state.groups.mask() : 0;
+        StoredCopies progress = StoredCopies.FRESH;
+        for (Copy copy : copies) {
+            DeadLetterCause cause = causes.get(copy);
+            if (cause != null) {
+                progress = progress.dead(copy.group, cause);
+            } else if (copy.failed > 0 && copy.group >= 0) {
+                progress = progress.failed(copy.group, copy.failed);
+            }
+            groups |= copy.group >= 0 ? 1L << copy.group : 0;
+        }
+        List<Addressee> addressees = List.of();
+        if (first.terms.isDirected()) {
+            addressees = List.copyOf(first.fanOut().expected.values());
+            for (ConsumerName name : first.fanOut().acknowledgedBy()) {
+                progress = progress.acknowledged(name);
+            }
+        } else if ((groups & state.groups.mask()) == 0) {
+            // No group may inherit the dead letter of a group that is gone.
+            progress = progress.finished(state.groups.all().get(0).bit);
+        }
+        return new Held(
+                first.ref,
+                new StoredHead(queue, first.id(), first.sentAt, first.terms, groups, addressees),
+                first.size,
+                progress);
+    }
+
+    private static List<DeadLetters.Dead> dead(QueueState state) {
+        return state.deadLetters().select(any -> true, Integer.MAX_VALUE);
+    }
+
+    private static Stream<Copy> all(QueueState state) {
+        return Stream.of(
+                        state.waiting().stream(),
+                        state.inFlight.select(any -> true).stream().map(DeliveryState::copy),
+                        dead(state).stream().map(DeadLetters.Dead::copy))
+                .flatMap(copies -> copies);
+    }
+
+    /** Returns the given ids that are in the queue. */
+    public static Set<Ulid> held(QueueState state, Set<Ulid> ids) {
+        return all(state).map(Copy::id).filter(ids::contains).collect(Collectors.toSet());
+    }
+
+    /** Returns the number of waiting messages. */
+    public static int depth(QueueState state) {
+        return state.copies.depth();
+    }
+
+    /** Returns the first messages of a queue that has no consumers. */
+    public static List<Copy> oldest(QueueState state, int limit) {
+        List<Copy> first = new ArrayList<>();
+        state.groups.all().get(0).ready.forEach(copy -> first.add(copy) && first.size() < limit);
+        return first;
+    }
+
+    /** Removes the messages that {@link #oldest} has returned. */
+    public static void removeOldest(QueueState state, int count) {
+        for (int i = 0; i < count; i++) {
+            state.copies.fire(
+                    Objects.requireNonNull(state.groups.all().get(0).ready.take()),
+                    Copy.Event.SKIP);
+        }
+    }
+
+    /** Returns whether the queue has neither messages nor dead letters. */
+    public static boolean isEmpty(QueueState state) {
+        return all(state).findAny().isEmpty();
+    }
+}
