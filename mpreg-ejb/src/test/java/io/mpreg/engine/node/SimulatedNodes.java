@@ -62,6 +62,12 @@ public final class SimulatedNodes implements AutoCloseable {
         return this;
     }
 
+    /** Gives the next node that starts these stores. */
+    public SimulatedNodes on(NodeStores next) {
+        stores = id -> Optional.of(next);
+        return this;
+    }
+
     public SimulatedNetwork network() {
         return network;
     }

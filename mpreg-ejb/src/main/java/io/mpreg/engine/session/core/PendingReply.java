@@ -1,6 +1,5 @@
 package io.mpreg.engine.session.core;
 
-
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
@@ -99,8 +98,10 @@ public final class PendingReply implements Outgoing {
         if (REPLY.compareAndSet(this, null, known)) {
             size = size(known);
             // The absence of one queue's owner is no failure of this node.
-boolean elsewhere = known.code() == ErrorCode.UNAVAILABLE && known.details().containsKey("uncertain");
-session.answered(this, known.code(), affectsBreaker && !elsewhere);
+            boolean elsewhere =
+                    known.code() == ErrorCode.UNAVAILABLE
+                            && known.details().containsKey("uncertain");
+            session.answered(this, known.code(), affectsBreaker && !elsewhere);
         }
     }
 

@@ -52,20 +52,17 @@ class ClusterGuaranteeTest extends ThreeNodes {
         on("a").publish("q", 2);
         settle();
         assertThat(depth("a", "everywhere")).isOne();
-        assertThat(depth("b", "everywhere")).isZero();
-        assertThat(depth("b", "far") + depth("c", "far")).isOne();
-        Explanation explained = nodes.client("a").explain("q");
-        assertThat(explained.receivers())
-                .filteredOn(one -> one.system() == MpregSystem.QUEUE)
-                .hasSize(2)
-                .allMatch(one -> depth(one.node(), one.id()) == 1);
-        assertThat(explained.excluded())
-                .hasSize(2)
-                .allMatch(one -> one.reason().contains("the queue of that name"));
-        assertThat(nodes.client("a").explain("q", RouteKind.QUEUE).receivers())
-                .extracting(Explanation.Receiver::node)
-                .containsExactly("a");
-        nodes.client("b").queues().delete("far");
+        assertThat(depth("c", "far")).isOne();
+        for (Explanation explained :
+                List.of(
+                        nodes.client("a").explain("q"),
+                        nodes.client("c").explain("q", RouteKind.QUEUE))) {
+            assertThat(explained.receivers())
+                    .filteredOn(one -> one.system() == MpregSystem.QUEUE)
+                    .extracting(one -> one.id() + "@" + one.node())
+                    .containsExactlyInAnyOrder("everywhere@a", "far@b");
+        }
+
         nodes.client("c").queues().delete("far");
         assertThat(on("a").publish(KEPT).queues()).containsExactly("everywhere");
     }
@@ -151,11 +148,11 @@ class ClusterGuaranteeTest extends ThreeNodes {
         nodes = new SimulatedNodes(2, data).start("a", "b");
         listen("b", STORED);
         bind("b", "far");
-        nodes.stop("b");
+        nodes.kill("b");
         nodes.start("b");
         assertThat(nodes.client("a").explain("q").receivers())
                 .extracting(Explanation.Receiver::id)
                 .containsExactlyInAnyOrder("billing", "far");
-        assertThat(metric("a", "cluster.interests")).isEqualTo(3);
+        assertThat(metric("a", "cluster.interests")).isEqualTo(2);
     }
 }

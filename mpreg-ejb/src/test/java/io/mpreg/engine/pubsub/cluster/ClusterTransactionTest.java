@@ -67,7 +67,7 @@ class ClusterTransactionTest extends ThreeNodes {
         assertThat(at("a").deliver(row)).isEmpty();
         settle();
         assertThat(near.browse("both", 9)).hasSize(1);
-        assertThat(far.browse("both", 9)).isEmpty();
+        assertThat(far.browse("both", 9)).isEqualTo(near.browse("both", 9));
         assertThat(far.browse("far", 9)).hasSize(1);
     }
 

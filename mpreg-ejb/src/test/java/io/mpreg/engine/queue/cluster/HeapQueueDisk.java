@@ -1,0 +1,142 @@
+package io.mpreg.engine.queue.cluster;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.journal.recovery.Recovery;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The disk of a simulated node. A write takes a millisecond, so a kill loses those that are not
+ * confirmed.
+ */
+final class HeapQueueDisk {
+    private static final Duration FORCE = Duration.ofMillis(1);
+    private final Map<Integer, byte[]> queues = new TreeMap<>();
+    private final Map<Long, StoredMessage> messages = new TreeMap<>();
+    private final Map<Long, StoredCopies> copies = new HashMap<>();
+    private final List<StoredMark> marks = new ArrayList<>();
+    private long refs;
+
+    /** The number of messages at which the disk refuses more. */
+    int capacity = Integer.MAX_VALUE;
+
+    int size() {
+        return messages.size();
+    }
+
+    QueueStore open(Timers timers) {
+        return new Store(timers);
+    }
+
+    private final class Store implements QueueStore {
+        private final Timers timers;
+
+        Store(Timers timers) {
+            this.timers = timers;
+        }
+
+        @Override
+        public void recover(Recovery recovery) {
+            queues.values().forEach(bytes -> recovery.queue(RecordForms.queue(bytes)));
+            marks.forEach(recovery::mark);
+            messages.forEach(
+                    (ref, message) ->
+                            recovery.message(
+                                    ref,
+                                    message.head(),
+                                    message.content().size(),
+                                    copies.getOrDefault(ref, StoredCopies.FRESH)));
+        }
+
+        @Override
+        public void save(StoredQueue queue) {
+            queues.put(queue.number(), RecordForms.bytes(queue));
+        }
+
+        @Override
+        public void drop(int queue, long[] gone) {
+            queues.remove(queue);
+            messages.values().removeIf(message -> message.head().queue() == queue);
+        }
+
+        private void write(long ref, Progress progress, Runnable change) {
+            timers.schedule(
+                    FORCE,
+                    () -> {
+                        change.run();
+                        progress.reached(ref, Durability.DISK);
+                    });
+        }
+
+        private void change(long ref, Progress progress, StoredCopies more) {
+            write(ref, progress, () -> copies.merge(ref, more, StoredCopies::and));
+        }
+
+        @Override
+        public void put(StoredMessage message, Durability level, Progress progress) {
+            if (size() >= capacity) {
+                throw MpregException.of(ErrorCode.STORAGE_FULL, "the disk is full");
+            }
+            long ref = ++refs;
+            write(ref, progress, () -> messages.put(ref, message));
+        }
+
+        @Override
+        public void putAndDrive(StoredMessage message, Durability level, Progress progress) {
+            messages.put(++refs, message);
+            progress.reached(refs, level);
+        }
+
+        @Override
+        public void putMarks(List<StoredMark> more) {
+            marks.addAll(more);
+        }
+
+        @Override
+        public MessageContent read(long ref) {
+            return messages.get(ref).content();
+        }
+
+        @Override
+        public void finish(long ref, int group, Durability level, Progress progress) {
+            if (group == ALL) {
+                write(ref, progress, () -> messages.remove(ref));
+            } else {
+                change(ref, progress, StoredCopies.FRESH.finished(group));
+            }
+        }
+
+        @Override
+        public void failed(long ref, int group, int times, Durability level, Progress progress) {
+            change(ref, progress, StoredCopies.FRESH.failed(group, times));
+        }
+
+        @Override
+        public void deadLetter(
+                long ref, int group, DeadLetterCause cause, Durability level, Progress progress) {
+            change(ref, progress, StoredCopies.FRESH.dead(group, cause));
+        }
+
+        @Override
+        public void drive() {}
+
+        @Override
+        public void close() {}
+    }
+}

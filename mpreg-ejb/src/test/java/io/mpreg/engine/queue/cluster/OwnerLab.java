@@ -1,0 +1,192 @@
+package io.mpreg.engine.queue.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.RoutedReceipt;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.cluster.SimulatedGroup;
+import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.node.NodeStores;
+import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.test.UnsavedDurables;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+
+/**
+ * The nodes a, b and c on virtual time, with disks that survive a restart. The clock of b is an
+ * hour ahead.
+ */
+class OwnerLab implements AutoCloseable {
+    static final List<String> IDS = List.of("a", "b", "c");
+    final SimulatedNodes nodes;
+    private final Map<String, HeapQueueDisk> disks = new HashMap<>();
+    private final Map<String, HeapDisk> replicas = new HashMap<>();
+    private final Map<String, QueueClient> clients = new HashMap<>();
+
+    OwnerLab(long seed, String... keys) {
+        Map<String, String> values = new HashMap<>(Map.of("mpreg.monitor.capacity", "2000"));
+        for (int i = 0; i < keys.length; i += 2) {
+            values.put(keys[i], keys[i + 1]);
+        }
+        NodeSettings read =
+                NodeConfiguration.read(key -> Optional.ofNullable(values.get(key)), values.keySet())
+                        .node();
+        nodes =
+                new SimulatedNodes(
+                        seed,
+                        Path.of("unused"),
+                        s ->
+                                new NodeSettings(
+                                        s.identity(),
+                                        s.data(),
+                                        s.memory(),
+                                        read.gate(),
+                                        s.router(),
+                                        s.rpc(),
+                                        s.pubSub(),
+                                        read.queue(),
+                                        s.journal(),
+                                        s.cache(),
+                                        read.monitor(),
+                                        s.session(),
+                                        s.cluster()));
+        IDS.forEach(this::launch);
+        pass(100);
+    }
+
+    final HeapQueueDisk disk(String id) {
+        return disks.computeIfAbsent(id, key -> new HeapQueueDisk());
+    }
+
+    /** Starts a node without letting time pass. */
+    final void launch(String id) {
+        SimulatedGroup group =
+                nodes.network().group(id).clockOffset(Duration.ofHours(id.equals("b") ? 1 : 0));
+        nodes.on(
+                        new NodeStores(
+                                disk(id).open(group.platform().timers()),
+                                new UnsavedDurables(),
+                                Optional.of(
+                                        replicas.computeIfAbsent(
+                                                id, key -> new HeapDisk(1 << 20)))))
+                .start(group);
+        clients.put(id, nodes.client(id).queues());
+    }
+
+    void start(String id) {
+        launch(id);
+        pass(500);
+    }
+
+    /** Kills a node, and waits until the others know. */
+    void kill(String id) {
+        nodes.kill(id);
+        pass(2_000);
+    }
+
+    void isolate(String id) {
+        nodes.network().isolate(id);
+        pass(6_000);
+    }
+
+    void heal() {
+        nodes.network().heal();
+        pass(6_000);
+    }
+
+    final void pass(long millis) {
+        nodes.advance(Duration.ofMillis(millis));
+    }
+
+    QueueClient at(String id) {
+        return clients.get(id);
+    }
+
+    void create(String id, String queue, String... patterns) {
+        at(id).create(QueueSpec.named(queue));
+        if (patterns.length > 0) {
+            at(id).bind(QueueBinding.of(queue, patterns));
+        }
+    }
+
+    /** Sends a range of numbers at once, and waits for the receipts. */
+    List<SendReceipt> send(String id, String queue, int from, int to) {
+        return numbers(from, to).stream()
+                .map(n -> at(id).sendAsync(queue, QueueMessage.of(n)))
+                .toList()
+                .stream()
+                .map(nodes::await)
+                .toList();
+    }
+
+    RoutedReceipt route(String id, String topic, SendStrategy strategy) {
+        return nodes.await(at(id).sendViaAsync(topic, QueueMessage.of(0), strategy));
+    }
+
+    /** Starts a consumer that acknowledges, and returns its growing list of bodies. */
+    List<Integer> consume(String id, ConsumerSpec spec) {
+        List<Integer> got = new ArrayList<>();
+        at(id).<Integer>consume(
+                        spec.autoAck(true), Integer.class, delivery -> got.add(delivery.body()));
+        pass(100);
+        return got;
+    }
+
+    List<Integer> waiting(String id, String queue) {
+        return at(id).browse(queue, Integer.MAX_VALUE).stream()
+                .map(
+                        one ->
+                                Integer.valueOf(
+                                        new String(one.payload().bytes(), StandardCharsets.UTF_8)))
+                .toList();
+    }
+
+    String owner(String id, String queue) {
+        return at(id).info(queue).orElseThrow().leader().orElseThrow();
+    }
+
+    List<String> holders(String queue) {
+        return IDS.stream()
+                .filter(id -> nodes.node(id).queues().gauges().containsKey(queue))
+                .toList();
+    }
+
+    static List<Integer> numbers(int from, int to) {
+        return IntStream.range(from, to).boxed().toList();
+    }
+
+    static MpregException fails(ErrorCode code, ThrowingCallable call) {
+        Throwable thrown = catchThrowable(call);
+        assertThat(thrown).isNotNull();
+        assertThat(Futures.unwrap(thrown))
+                .isInstanceOfSatisfying(
+                        MpregException.class,
+                        e -> assertThat(e.code()).as(e.getMessage()).isEqualTo(code));
+        return (MpregException) Futures.unwrap(thrown);
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

@@ -1,0 +1,220 @@
+package io.mpreg.engine.queue.cluster;
+
+import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Hand-overs and merges. */
+class QueueMovesTest {
+    private static final ConsumerSpec SPEC = ConsumerSpec.of("q");
+    private final OwnerLab lab = new OwnerLab(1);
+    private final QueueClient a = lab.at("a");
+    private final QueueClient c = lab.at("c");
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    @Test
+    void aHandOverKeepsAllThatARestartKeeps() {
+        a.create(QueueSpec.builder("q").dedupe(Dedupe.ID).backoff(Duration.ofMinutes(1)).build());
+        a.bind(QueueBinding.of("q", "t"));
+        a.<Integer>consume(SPEC.group("done"), Integer.class, Delivery::ack);
+        a.<Integer>consume(
+                SPEC.group("failing"),
+                Integer.class,
+                one -> {
+                    switch (one.body()) {
+                        case 0 -> one.ack();
+                        case 1 -> one.nack(Refusal.deadLetter("bad"));
+                        default -> one.nack("again");
+                    }
+                });
+        numbers(0, 3).forEach(n -> a.send("q", QueueMessage.of(n).dedupeId("k" + n)));
+        a.send("q", QueueMessage.of(3).delay(Duration.ofSeconds(20)));
+        lab.pass(20);
+        a.pause("q");
+        QueueSettings settings = a.info("q").orElseThrow().settings();
+        lab.nodes.stop("a");
+        assertThat(lab.disk("a").size()).isZero();
+        assertThat(lab.owner("c", "q")).isEqualTo("b");
+        lab.kill("b");
+        lab.start("b");
+        assertThat(c.info("q").orElseThrow())
+                .matches(info -> info.paused() && info.settings().equals(settings));
+        assertThat(c.deadLetters("q", 9)).extracting(DeadLetter::reason).containsExactly("bad");
+        assertThat(c.send("q", QueueMessage.of(0).dedupeId("k0")).duplicate()).isTrue();
+        c.sendVia("t", 4);
+        c.resume("q");
+        List<String> failing = new ArrayList<>();
+        c.<Integer>consume(
+                SPEC.group("failing").autoAck(true),
+                Integer.class,
+                one -> failing.add(one.body() + "/" + one.attempt()));
+        List<Integer> done = lab.consume("c", SPEC.group("done"));
+        lab.pass(20_000);
+        assertThat(failing).containsExactly("2/2", "4/1", "3/1");
+        assertThat(done).containsExactly(4, 3);
+    }
+
+    @Test
+    void aBroadcastStillWaitsForItsAddressee() {
+        lab.create("a", "q");
+        List<Integer> present = lab.consume("c", SPEC.id("present"));
+        Consumer away = c.<Integer>consume(SPEC.id("away"), Integer.class, one -> {});
+        a.send("q", QueueMessage.of(1).guarantee(Guarantee.BROADCAST));
+        SessionConsumers.lost(away);
+        lab.pass(20);
+        lab.nodes.stop("a");
+        lab.pass(500);
+        assertThat(lab.consume("c", SPEC.id("away"))).containsExactly(1);
+        assertThat(present).containsExactly(1);
+        assertThat(lab.disk("b").size()).isZero();
+    }
+
+    @Test
+    void aRestartedNodeKnowsItsFormerQueuesBeforeItJoins() {
+        lab.create("a", "q", "t");
+        lab.send("a", "q", 0, 5_000);
+        lab.nodes.stop("a");
+        lab.launch("a");
+        assertThat(
+                        lab.nodes
+                                .client("a")
+                                .topics()
+                                .publish(
+                                        Publication.on("t")
+                                                .payload(5_000)
+                                                .guarantee(Guarantee.AT_LEAST_ONCE))
+                                .queues())
+                .containsExactly("q");
+        assertThat(lab.waiting("b", "q")).isEqualTo(numbers(0, 5_001));
+        c.delete("q");
+        lab.pass(1_500);
+        lab.kill("a");
+        lab.launch("a");
+        assertThat(lab.at("a").list()).isEmpty();
+    }
+
+    @Test
+    void theRestOfABrokenHandOverFollowsAfterTheRestart() {
+        lab.create("a", "q");
+        lab.send("a", "q", 0, 3_000);
+        lab.disk("b").capacity = 1;
+        lab.nodes.stop("a");
+        assertThat(lab.disk("a").size()).isBetween(1, 2_999);
+        lab.start("a");
+        lab.disk("b").capacity = Integer.MAX_VALUE;
+        lab.pass(6_000);
+        assertThat(lab.waiting("b", "q")).isEqualTo(numbers(0, 3_000));
+        assertThat(lab.holders("q")).containsExactly("b");
+    }
+
+    @Test
+    void withoutTimeForAHandOverTheQueueWaitsForItsNode() {
+        try (OwnerLab staying = new OwnerLab(1, "mpreg.queue.hand-over-time", "0")) {
+            staying.create("a", "q");
+            staying.nodes.stop("a");
+            assertThat(fails(ErrorCode.UNAVAILABLE, () -> staying.at("b").send("q", 1)))
+                    .hasMessageContaining("node 'a', is away");
+        }
+    }
+
+    @Test
+    void twoOwnersAfterACutMergeIntoTheOlder() {
+        lab.isolate("c");
+        lab.create("c", "q", "left");
+        lab.send("c", "q", 0, 3);
+        lab.create("a", "q", "right");
+        lab.send("b", "q", 4, 6);
+        QueueMessage both = QueueMessage.of(3).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("once");
+        a.send("q", both);
+        c.send("q", both);
+        a.pause("q");
+        List<Integer> got = lab.consume("a", SPEC.group("g"));
+        lab.heal();
+        assertThat(lab.holders("q")).containsExactly("c");
+        a.sendVia("left", 6);
+        a.sendVia("right", 7);
+        lab.pass(20);
+        assertThat(got).isEqualTo(numbers(0, 8));
+    }
+
+    @Test
+    void theQueuesThatEachNodeOfThePreviousReleaseHadBecomeOne() {
+        OwnerLab.IDS.forEach(lab.nodes::kill);
+        for (String id : OwnerLab.IDS) {
+            QueueStore store = lab.disk(id).open(lab.nodes.network().time());
+            store.save(
+                    new StoredQueue(
+                            1,
+                            "q",
+                            QueueEngineSettings.defaults().queue(),
+                            false,
+                            List.of(new StoredQueue.StoredGroup(0, Optional.of(""))),
+                            List.of()));
+            int n = OwnerLab.IDS.indexOf(id);
+            store.putAndDrive(
+                    new StoredMessage(
+                            new StoredHead(
+                                    1,
+                                    new Ulid(1, n),
+                                    lab.nodes.network().time().millis(),
+                                    DeliveryTerms.PLAIN,
+                                    1),
+                            new MessageContent(
+                                    Optional.empty(), Headers.NONE, Codecs.plain().encode(n))),
+                    Durability.DISK,
+                    QueueStore.Progress.IGNORED);
+            lab.launch(id);
+        }
+        lab.pass(7_000);
+        assertThat(lab.holders("q")).hasSize(1);
+        assertThat(lab.consume("c", SPEC)).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @Test
+    void aQueueWithoutReplicasMergesIntoAReplicatedOne() {
+        lab.start("d");
+        lab.isolate("d");
+        lab.send("d", "q", 0, 3);
+        a.create(QueueSpec.builder("q").replicas(3).build());
+        lab.heal();
+        assertThat(lab.waiting("d", "q")).containsExactly(0, 1, 2);
+        assertThat(lab.disk("d").size()).isZero();
+    }
+}
