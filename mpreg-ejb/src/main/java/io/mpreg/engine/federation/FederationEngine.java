@@ -98,10 +98,12 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         TopicCarrier topics =
                 new TopicCarrier(host, directory, relay, queues, systems.topics::client);
         CallCarrier calls = new CallCarrier(host, directory, relay, rpc);
-        ArrivalHandler.register(
+        QueueCarrier sends = new QueueCarrier(host, directory, queues);
+CacheCarrier changes = new CacheCarrier(host, directory, relay, queues, systems.cache);
+ArrivalHandler.register(
                 host,
                 relay,
-                Map.of(FederationKind.PUBSUB, topics::arrive, FederationKind.RPC, calls::arrive));
+                Map.of(FederationKind.PUBSUB, topics::arrive, FederationKind.RPC, calls::arrive, FederationKind.QUEUE, sends::arrive, FederationKind.CACHE, changes::arrive));
         OfferResponder.register(host, directory, relay, interests, rpc);
         TimelineCarrier.register(host, relay);
         host.node
@@ -121,6 +123,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                                         : Map.of());
         host.node.monitor().activities().add(MpregSystem.FEDERATION, queues::activities);
         systems.topics.exportThrough(topics);
+systems.queues.exportThrough(sends);
     }
 
     @Override

@@ -165,11 +165,9 @@ public final class FederationEvents {
     }
 
     /** Publishes {@code mpreg.federation.cluster.{cluster}.{change}}. */
-    public void announce(String change, RemoteCluster cluster) {
-        publish(
-                TopicName.of("mpreg.federation.cluster." + cluster.name() + '.' + change),
-                Map.of("cluster", cluster.name(), "path", cluster.path()));
-    }
+    public void announce(String cluster, String change, Map<String, ?> facts) {
+topic("mpreg.federation.cluster." + cluster + '.' + change).ifPresent(topic -> publish(topic, facts));
+}
 
     /** Publishes a control event. */
     public void publish(TopicName topic, Map<String, ?> facts) {

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  */
 public final class LinkQueues {
 
-    public static final String PREFIX = "mpreg.federation.link.";
+    public static final String PREFIX = QueueExport.LINK_QUEUES;
 
     static final String STRATEGY = "strategy";
     static final String SHARED = "shared";
@@ -157,7 +157,7 @@ public final class LinkQueues {
             headers.put(SHARED, "true");
         }
         return QueueMessage.of(new Payload("application/x-mpreg-federation", message.toBytes()))
-                .messageId(message.id())
+                .messageId(message.id()).guarantee(Guarantee.AT_LEAST_ONCE)
                 .headers(new Headers(headers))
                 .timeToLive(Duration.ofMillis(message.lifeMs()));
     }
@@ -165,22 +165,20 @@ public final class LinkQueues {
     /** Stores a message for a target. The future completes on a storage thread. */
     public CompletableFuture<SendReceipt> store(
             Export export, FederationMessage message, boolean shared) {
-        return CompletableFuture.completedFuture(export.cluster())
-                .thenCompose(
-                        cluster ->
-                                queues.sendAsync(
-                                        open(cluster),
-                                        entry(message, export.rule().strategy(), shared)))
-                .exceptionally(
+        return store(export.cluster(), entry(message, export.rule().strategy(), shared));
+}
+
+public CompletableFuture<SendReceipt> store(String cluster, QueueMessage entry) {
+return CompletableFuture.completedFuture(cluster).thenCompose(target -> queues.sendAsync(open(target), entry)).exceptionally(
                         failure -> {
                             MpregException error = FederationHost.typed(failure);
-                            host.events.count(export.cluster(), DropCause.OVERFLOW);
+                            host.events.count(cluster, DropCause.OVERFLOW);
                             throw MpregException.of(
                                     error.code() == ErrorCode.NOT_FOUND
                                             ? ErrorCode.UNAVAILABLE
                                             : error.code(),
                                     "the link queue for cluster '"
-                                            + export.cluster()
+                                            + cluster
                                             + "' did not take the message; check the link with federation.status, or raise mpreg.federation.queue-depth: "
                                             + error.getMessage(),
                                     error.details());

@@ -27,6 +27,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
 
     private static final int MAX_RECORD_BYTES = 256 << 20;
     private static final int GOING_AWAY = 1001;
+private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
 
     /** The user of an accepted socket. */
     final String principal;
@@ -269,7 +270,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
                 }
                 flushLater();
             }
-            case LinkFrames.CLOCK -> host.node.monitor().clock().observe(in.number());
+            case LinkFrames.CLOCK -> observe(in.number());
             case LinkFrames.PATHS -> table.announced(peer, in.rest());
             case LinkFrames.ENVELOPE -> {
                 Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
@@ -287,7 +288,12 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         }
     }
 
-    private void pong(long number) {
+    /* A wrong clock in another cluster must not carry this cluster's away. */
+private void observe(long stamp) {
+if (HybridClock.millis(stamp) - host.clock.millis() < MAX_CLOCK_LEAD.toMillis()) { host.node.monitor().clock().observe(stamp); }
+}
+
+private void pong(long number) {
         if (pinging && number == ping) {
             pinging = false;
             long nanos = host.clock.nanos() - pingedAt;

@@ -180,6 +180,6 @@ final class ClusterSurvey {
         host.node
                 .router()
                 .announced()
-                .thenRunAsync(() -> host.events.announce(change, cluster), host.linkLoop);
+                .thenRunAsync(() -> host.events.announce(cluster.name(), change, Map.of("cluster", cluster.name(), "path", cluster.path())), host.linkLoop);
     }
 }

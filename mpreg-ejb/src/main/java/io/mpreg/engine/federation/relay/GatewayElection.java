@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewayElection {
 
-    private final FederationHost host;
+private static final Duration JOIN_POLL = Duration.ofMillis(200);
+
+private final FederationHost host;
     private final ClusterDirectory directory;
     private final Gateway gateway;
     private final Member self;
@@ -67,15 +69,21 @@ final class GatewayElection {
     }
 
     /** Makes this node a candidate. */
-    void stand(LinkDialler port) {
-        dialler = port;
-        host.node
-                .cluster()
-                .ifPresent(
-                        cluster ->
-                                cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY));
-        host.linkLoop.execute(this::elect);
-    }
+void stand(LinkDialler port) {
+dialler = port;
+host.node.cluster().ifPresentOrElse(cluster -> standWhenJoined(cluster, host.clock.nanos()), () -> host.linkLoop.execute(this::elect));
+}
+
+/* A node that does not know the receivers on the other nodes yet would acknowledge their messages undelivered. */
+private void standWhenJoined(Cluster cluster, long since) {
+boolean joined = cluster.members().size() > 1 && cluster.members().stream().noneMatch(member -> cluster.describe(member).version().isEmpty());
+host.linkLoop.after(JOIN_POLL, () -> {
+if (joined || host.elapsed(since, host.settings.silence())) {
+cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY);
+elect();
+} else { standWhenJoined(cluster, since); }
+});
+}
 
     /** Returns the active gateway; null if there is none. */
     @Nullable Member active() {

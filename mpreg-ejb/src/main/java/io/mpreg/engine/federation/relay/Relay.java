@@ -108,7 +108,10 @@ public final class Relay {
         return election.candidates();
     }
 
-    /** Sends a signal. */
+    /** Returns the active gateway if it is another node. */
+public Optional<Member> otherGateway() { return Optional.ofNullable(election.other()); }
+
+/** Sends a signal. */
     public void send(Envelope envelope) {
         send(envelope, HopStrategy.SHORTEST_PATH);
     }
