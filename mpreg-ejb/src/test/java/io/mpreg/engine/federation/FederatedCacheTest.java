@@ -19,7 +19,7 @@ private static final FederationRule PRICES = FederationRule.of("prices", "prices
 
 private CacheClient replicated(String node) {
 CacheClient region = world.client(node).cache("prices");
-region.configure(RegionSpec.named("prices").mode(RegionSpec.Mode.REPLICATED));
+region.configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
 return region;
 }
 

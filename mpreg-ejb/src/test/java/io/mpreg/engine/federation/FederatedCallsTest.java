@@ -43,7 +43,7 @@ private String call(String node, Command command) { return world.await(begin(nod
 @Test
 void aCallGoesToTheNearestClusterUnlessItNamesOne() {
 chain(PRICES);
-provide("c", FunctionSpec.named("prices.total").version("2.0.0"), call -> "c " + call.arg(0).as(Integer.class) + " " + call.principal().orElseThrow());
+provide("c", FunctionSpec.named("prices.total").version("2.0.0"), call -> "c " + call.<Integer>arg(0, Integer.class) + " " + call.principal().orElseThrow());
 assertThat(call("a", TOTAL)).isEqualTo("c 21 cluster:a");
 assertThat(world.await(begin("a", TOTAL)).summary().orElseThrow().crossClusterHops()).isEqualTo(1);
 provide("b", FunctionSpec.named("prices.total").version("2.0.0"), call -> "b");
@@ -70,7 +70,7 @@ assertFails(ErrorCode.UNKNOWN_FUNCTION, "prices.total", () -> call("a-2", TOTAL)
 void aCacheableFunctionAnswersFromTheCacheOfItsOwnCluster() {
 chain(PRICES);
 AtomicInteger runs = new AtomicInteger();
-provide("b", FunctionSpec.named("prices.total").cacheable(Cacheability.of(Duration.ofMinutes(1))), call -> "run " + runs.incrementAndGet());
+provide("b", FunctionSpec.named("prices.total").cacheable(Duration.ofMinutes(1)), call -> "run " + runs.incrementAndGet());
 
 assertThat(List.of(call("a", TOTAL), call("a", TOTAL))).containsOnly("run 1");
 }

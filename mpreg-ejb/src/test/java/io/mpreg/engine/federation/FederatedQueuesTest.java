@@ -1,5 +1,7 @@
 package io.mpreg.engine.federation;
 
+import java.time.Clock;
+
 import java.util.ArrayList;
 import java.time.Duration;
 import io.mpreg.api.ErrorCode;
@@ -109,5 +111,20 @@ world.advance(10);
 a.queues().delete("mpreg.federation.link.c");
 world.advance(2_000);
 assertThat(a.topics().publish(sure(2)).queues()).isEmpty();
+}
+
+@Test
+void aTransactionSendsToOtherClustersOnlyWithItsCommit() {
+TransactionClient a = chain(JOBS).transactions();
+bind("c", "jobs.print", "jobs.*");
+DeferredOperations operations = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+Ulid id = operations.nextId();
+a.prepare(id, List.of(operations.send("jobs.print", QueueMessage.of(0).header("targetCluster", "c")), operations.sendVia("jobs.new", QueueMessage.of(1), SendStrategy.FANOUT_ALL), operations.publish(Publication.on("jobs.new").payload(2).guarantee(Guarantee.AT_LEAST_ONCE))));
+world.advance(50);
+assertThat(waiting("c", "jobs.print")).isEmpty();
+
+a.commit(id);
+world.advance(50);
+assertThat(waiting("c", "jobs.print")).isEqualTo(upTo(3));
 }
 }
