@@ -3,8 +3,7 @@ package io.mpreg.api;
 import java.util.Locale;
 
 /**
- * The systems that routing and monitoring distinguish. {@link #FEDERATION} is reserved: there is no
- * federation.
+ * The systems that routing and monitoring distinguish.
  *
  * @since 0.1
  */

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param resources the resources that the provider must have
  * @param version the version constraint, such as {@code >=1.2,<2}; empty for any version
  * @param functionId the id that the function must have, if any
- * @param targetCluster the cluster id that the provider must have, if any. There is no federation,
- *     so only the id of the node's own cluster matches
+ * @param targetCluster the cluster id that the provider must have, if any. Another cluster needs a
+ *     federation rule
  * @param timeout the timeout; empty for the node's default
  * @param after events that it waits for
  * @since 0.1

@@ -53,7 +53,7 @@ public record EventDependency(
         boolean required,
         @Nullable Object defaultValue) {
 
-    /** The source of an event. {@link #FEDERATION_SYNC} is reserved: there is no federation. */
+    /** The source of an event. {@link #FEDERATION_SYNC} has patterns such as {@code eu.join}. */
     public enum Type {
         RPC_COMMAND,
         QUEUE_MESSAGE,

@@ -14,7 +14,7 @@ import java.util.List;
  * @param averageLevelMs the mean of {@code levelMs}
  * @param maxParallel the most commands that ran at the same time
  * @param nodes the nodes that ran commands
- * @param crossClusterHops reserved; 0, because there is no federation
+ * @param crossClusterHops the number of attempts that went to other clusters
  * @since 0.1
  */
 public record ExecutionSummary(

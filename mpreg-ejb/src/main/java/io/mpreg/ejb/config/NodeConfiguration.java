@@ -47,11 +47,8 @@ public record NodeConfiguration(
     /** The prefix of client keys, which applications read and the node ignores. */
     private static final String CLIENT_PREFIX = "mpreg.client.";
 
-    /**
-     * Keys of federation and of replicated regions. They are valid, and a notice names each one
-     * that is set.
-     */
-    private static final List<String> RESERVED_KEYS =
+    /** Keys of the router and the monitor that act only with federation. */
+    private static final List<String> KEYS_FOR_FEDERATION =
             List.of(
                     "mpreg.router.federation-timeout",
                     "mpreg.monitor.level.federation",
@@ -108,12 +105,12 @@ public record NodeConfiguration(
                         systems.monitor(),
                         transport.session(gate, socket, pubSub),
                         cluster.cluster());
-        RESERVED_KEYS.forEach(
-                key ->
-                        keys.withoutEffect(
-                                key, "this version has no federation and no replicated cache"));
         FederationKeys federation = new FederationKeys(keys, names, node.identity().cluster());
         node = federation.federation(socket.secured()).map(node::federated).orElse(node);
+        if (node.federation().isEmpty()) {
+            KEYS_FOR_FEDERATION.forEach(
+                    key -> keys.withoutEffect(key, "no federation is configured"));
+        }
         DialSettings dialling = federation.dialling();
         OperatorKeys operator = OperatorKeys.read(keys, gate.access());
         if (!keys.problems().isEmpty()) {

@@ -10,10 +10,12 @@ import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.federation.carrier.ArrivalHandler;
+import io.mpreg.engine.federation.carrier.CacheCarrier;
 import io.mpreg.engine.federation.carrier.CallCarrier;
 import io.mpreg.engine.federation.carrier.ExportExplainer;
 import io.mpreg.engine.federation.carrier.LocalInterests;
 import io.mpreg.engine.federation.carrier.OfferResponder;
+import io.mpreg.engine.federation.carrier.QueueCarrier;
 import io.mpreg.engine.federation.carrier.TimelineCarrier;
 import io.mpreg.engine.federation.carrier.TopicCarrier;
 import io.mpreg.engine.federation.core.FederationHost;
@@ -99,11 +101,19 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                 new TopicCarrier(host, directory, relay, queues, systems.topics::client);
         CallCarrier calls = new CallCarrier(host, directory, relay, rpc);
         QueueCarrier sends = new QueueCarrier(host, directory, queues);
-CacheCarrier changes = new CacheCarrier(host, directory, relay, queues, systems.cache);
-ArrivalHandler.register(
+        CacheCarrier changes = new CacheCarrier(host, directory, relay, queues, systems.cache);
+        ArrivalHandler.register(
                 host,
                 relay,
-                Map.of(FederationKind.PUBSUB, topics::arrive, FederationKind.RPC, calls::arrive, FederationKind.QUEUE, sends::arrive, FederationKind.CACHE, changes::arrive));
+                Map.of(
+                        FederationKind.PUBSUB,
+                        topics::arrive,
+                        FederationKind.RPC,
+                        calls::arrive,
+                        FederationKind.QUEUE,
+                        sends::arrive,
+                        FederationKind.CACHE,
+                        changes::arrive));
         OfferResponder.register(host, directory, relay, interests, rpc);
         TimelineCarrier.register(host, relay);
         host.node
@@ -123,7 +133,7 @@ ArrivalHandler.register(
                                         : Map.of());
         host.node.monitor().activities().add(MpregSystem.FEDERATION, queues::activities);
         systems.topics.exportThrough(topics);
-systems.queues.exportThrough(sends);
+        systems.queues.exportThrough(sends);
     }
 
     @Override
@@ -135,6 +145,11 @@ systems.queues.exportThrough(sends);
                             host.storeLoop.runOn(threads);
                         });
         relay.start(dialler);
+    }
+
+    @Override
+    public void leaving(boolean now) {
+        relay.leaving(now);
     }
 
     @Override

@@ -223,6 +223,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      * for a bounded time.
      */
     public void prepareToLeave() {
+        systems.federation().ifPresent(links -> links.leaving(true));
         systems.cluster()
                 .filter(cluster -> cluster.members().size() > 1)
                 .ifPresent(
@@ -234,6 +235,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     /** Takes clients and queues again after {@link #prepareToLeave}. */
     public void stay() {
+        systems.federation().ifPresent(links -> links.leaving(false));
         systems.queries().announce(false);
         systems.replicas().stay();
         systems.queues().stay();

@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.topic.TopicName;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -114,8 +116,26 @@ public final class DeferredSends {
 
     /** Checks a send as a client's queue API does, and reserves its room. */
     public Reservation reserve(ClientContext context, String queue, QueueMessage message) {
-        client(context).checkSend(queue, message);
-        return reserveCopy(queue, message);
+        String destination = client(context).checkSend(queue, message);
+        return reserveCopy(destination, entry(destination, queue, Optional.empty(), message));
+    }
+
+    /** Returns the message as a queue stores it: as it is, unless that is a link queue. */
+    public QueueMessage entry(
+            String queue, String target, Optional<SendStrategy> strategy, QueueMessage message) {
+        ExportedSends exported = engine.exported();
+        return exported == null || !queue.startsWith(QueueExport.LINK_QUEUES)
+                ? message
+                : exported.port()
+                        .entry(
+                                queue,
+                                target,
+                                strategy,
+                                message,
+                                new MessageContent(
+                                        message.topic(),
+                                        message.headers(),
+                                        (Payload) Objects.requireNonNull(message.payload())));
     }
 
     /**

@@ -39,9 +39,11 @@ import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.System.Logger;
@@ -55,6 +57,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +76,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     final ClientContext context;
     private final Permissions permissions;
     private final SendOptions options;
+    private final @Nullable ExportedSends exported;
     final Completions completions;
     private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
 
@@ -84,6 +88,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
             ClientContext context,
             boolean autoCreate) {
         this.engine = engine;
+        this.exported = engine.exported();
         this.options =
                 new SendOptions(
                         autoCreate && shared.settings.autoCreate(), context.permissions(), false);
@@ -117,6 +122,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
+        admit(spec.name());
         return own(spec.name()).configure(spec);
     }
 
@@ -401,6 +407,11 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     }
 
     private void authorizeChange(String queue) {
+        if (queue.startsWith(QueueExport.LINK_QUEUES)) {
+            // Operators may pause, purge, redrive and delete these queues of the node.
+            permissions.authorize(Action.ADMINISTER, queue);
+            return;
+        }
         admit(queue);
         LiveQueue known = engine.find(queue);
         permissions.authorizeOwned(
@@ -422,7 +433,10 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     private @Nullable RefusedStage<SendReceipt> refusal(String name, QueueMessage message) {
         LiveQueue known = engine.find(name);
-        return known == null || known.isLeaving()
+        return known == null
+                        || known.isLeaving()
+                        || (exported != null
+                                && message.headers().get(UnifiedMessage.TARGET_CLUSTER).isPresent())
                 ? null
                 : known.writer().refusal(message.guarantee());
     }
@@ -438,6 +452,15 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
                         content(message.topic(), message),
                         terms,
                         message.timeToLive().isPresent());
+        String destination = destination(name, message);
+        if (exported != null && !destination.equals(name)) {
+            return exported.send(
+                    destination,
+                    name,
+                    Optional.empty(),
+                    message.messageId(send.id()),
+                    send.content());
+        }
         return engine.send(
                 name,
                 send,
@@ -447,9 +470,16 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     /* The node's own messages do not depend on a default that is meant for applications. */
     private QueueMessage withDefaults(QueueMessage message) {
-        return context.caller().origin() == Caller.Origin.NODE
-                ? message
-                : shared.settings.sends().applyTo(message);
+        if (context.caller().origin() == Caller.Origin.NODE) {
+            return message;
+        }
+        QueueMessage complete = shared.settings.sends().applyTo(message);
+        return exported == null ? complete : exported.port().arriving(context.caller(), complete);
+    }
+
+    /* Returns the queue itself, or the link queue for its cluster. */
+    private String destination(String queue, QueueMessage message) {
+        return exported == null ? queue : exported.destination(context.caller(), queue, message);
     }
 
     private CompletableFuture<RoutedReceipt> route(
@@ -458,6 +488,23 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
         DeliveryTerms terms = SendTerms.of(withDefaults(message), shared);
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
+        return exported == null
+                ? routeHere(topic, message, strategy, terms, content, id)
+                : exported.route(
+                        context.caller(),
+                        strategy,
+                        message.messageId(id),
+                        content,
+                        () -> routeHere(topic, message, strategy, terms, content, id));
+    }
+
+    private CompletableFuture<RoutedReceipt> routeHere(
+            String topic,
+            QueueMessage message,
+            SendStrategy strategy,
+            DeliveryTerms terms,
+            MessageContent content,
+            Ulid id) {
         boolean ownLife = message.timeToLive().isPresent();
         return topicSending.send(
                 TopicName.of(topic),
@@ -478,12 +525,17 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
                 });
     }
 
-    /** Makes the checks of a send, and creates the queue if the send would. */
-    void checkSend(String queue, QueueMessage message) {
+    /**
+     * Makes the checks of a send, creates the queue if the send would, and returns its name or that
+     * of a link queue.
+     */
+    String checkSend(String queue, QueueMessage message) {
         authorizeSend(queue);
         SendTerms.of(message, shared);
         content(message.topic(), message);
-        engine.require(queue, permissions);
+        String destination = destination(queue, message);
+        engine.require(destination, permissions);
+        return destination;
     }
 
     /** Makes the checks of a send on the message's topic, and returns the chosen queues. */
@@ -491,12 +543,14 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
         String topic = message.topic().orElseThrow();
         permissions.authorize(Action.SEND, topic);
         SendTerms.of(message, shared);
-        return topicSending.choose(
-                TopicName.of(topic),
-                strategy,
-                content(message.topic(), message),
-                id(message),
-                permissions);
+        MessageContent content = content(message.topic(), message);
+        Supplier<List<String>> here =
+                () ->
+                        topicSending.choose(
+                                TopicName.of(topic), strategy, content, id(message), permissions);
+        return exported == null
+                ? here.get()
+                : exported.choose(context.caller(), strategy, content, here);
     }
 
     private Ulid id(QueueMessage message) {

@@ -33,6 +33,7 @@ import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
@@ -72,6 +73,7 @@ public final class QueueEngine implements AutoCloseable {
 
     private volatile QueueReplication replication = QueueReplication.NONE;
     private volatile @Nullable ClusterQueues cluster;
+    private volatile @Nullable ExportedSends exported;
 
     /**
      * Recovers the queues from the store.
@@ -125,6 +127,16 @@ public final class QueueEngine implements AutoCloseable {
     /** Adds the replicated queues of a cluster. */
     public void replicateWith(Function<QueueContext, QueueReplication> factory) {
         replication = factory.apply(shared);
+    }
+
+    /** Extends sends to other clusters. Call it once, before applications have clients. */
+    public void exportThrough(QueueExport export) {
+        exported = new ExportedSends(export, this, topicSending);
+    }
+
+    /** Returns the sends to other clusters; null without federation. */
+    @Nullable ExportedSends exported() {
+        return exported;
     }
 
     /** Returns the replicated queues. */

@@ -129,7 +129,7 @@ final class TopicSender {
     }
 
     /** Returns the queues bound to a topic, with the highest priority first. */
-    private List<CandidateQueue> candidates(TopicName topic) {
+    List<CandidateQueue> candidates(TopicName topic) {
         Map<String, CandidateQueue> byQueue = new LinkedHashMap<>();
         for (Target target : shared.router.route(topic, MessageKind.QUEUE).targets()) {
             if (target.interest() instanceof BindingInterest binding && binding.enabled()) {

@@ -44,6 +44,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     private double latencyMs;
     private double cost;
     private Reach farthest = Reach.LOCAL;
+    private List<String> federationPath = List.of();
     private String fallback = "";
 
     RouteSelection(
@@ -159,8 +160,12 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         for (Entry entry : chosen) {
             Reach reach = entry.interest().reach();
             double way = latency(entry);
+            if (reach.federationHops() > federationPath.size()) {
+                federationPath = reach.federationPath();
+            }
             if (way > latencyMs || (farthest.isLocal() && !reach.isLocal())) {
-                farthest = reach.isLocal() ? farthest : reach;
+                // Another cluster has no path of nodes, and must not hide that of another node.
+                farthest = reach.path().isEmpty() ? farthest : reach;
             }
             latencyMs = Math.max(latencyMs, way);
             cost += reach.cost();
@@ -321,7 +326,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         return new RouteResult(
                 targets,
                 path,
-                farthest.federationPath(),
+                federationPath,
                 cost,
                 latencyMs,
                 routeId,

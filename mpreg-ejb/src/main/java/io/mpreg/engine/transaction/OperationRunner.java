@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.wire.transaction.DeferredForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -134,9 +135,15 @@ final class OperationRunner {
         if (operation instanceof DeferredOperation.Publish publish) {
             return targets.copy(publish.publication());
         }
-        return operation instanceof DeferredOperation.Send send
-                ? send.message()
-                : queues.routedCopy(queue, ((DeferredOperation.SendVia) operation).message());
+        if (operation instanceof DeferredOperation.Send send) {
+            return queues.entry(queue, send.queue(), Optional.empty(), send.message());
+        }
+        var routed = (DeferredOperation.SendVia) operation;
+        return queues.entry(
+                queue,
+                routed.topic(),
+                Optional.of(strategy(routed)),
+                queues.routedCopy(queue, routed.message()));
     }
 
     /**

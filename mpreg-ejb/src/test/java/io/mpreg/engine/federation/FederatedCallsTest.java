@@ -1,130 +1,186 @@
 package io.mpreg.engine.federation;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.mpreg.api.rpc.Cacheability;
-import io.mpreg.api.rpc.Command;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationRule;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionSpec;
-import java.util.List;
-import java.util.Map;
-import io.mpreg.api.MpregClient;
-import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import org.junit.jupiter.api.Test;
+import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.topic.TopicPattern;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
 class FederatedCallsTest extends FederationFixture {
 
-private static final FederationRule PRICES = FederationRule.of("prices", "prices.#").kinds(FederationKind.RPC);
-private static final Command TOTAL = Command.of("x", "prices.total", 21);
+    private static final FederationRule PRICES =
+            FederationRule.of("prices", "prices.#").kinds(FederationKind.RPC);
+    private static final Command TOTAL = Command.of("x", "prices.total", 21);
 
-private void provide(String node, FunctionHandler handler) { provide(node, FunctionSpec.named("prices.total"), handler); }
+    private void provide(String node, FunctionHandler handler) {
+        provide(node, FunctionSpec.named("prices.total"), handler);
+    }
 
-private void provide(String node, FunctionSpec spec, FunctionHandler handler) {
-world.client(node).rpc().register(spec, handler);
-world.advance(100);
-}
+    private void provide(String node, FunctionSpec spec, FunctionHandler handler) {
+        world.client(node).rpc().register(spec, handler);
+        world.advance(100);
+    }
 
-private CompletionStage<RpcResult> begin(String node, Command command) { return world.client(node).rpc().executeAsync(RpcRequest.of(command).summary(true).cacheable(true)); }
+    private CompletionStage<RpcResult> begin(String node, Command command) {
+        return world.client(node)
+                .rpc()
+                .executeAsync(RpcRequest.of(command).summary(true).cacheable(true));
+    }
 
-private String call(String node, Command command) { return world.await(begin(node, command)).result("x").as(String.class); }
+    private String call(String node, Command command) {
+        return world.await(begin(node, command)).result("x").as(String.class);
+    }
 
-@Test
-void aCallGoesToTheNearestClusterUnlessItNamesOne() {
-chain(PRICES);
-provide("c", FunctionSpec.named("prices.total").version("2.0.0"), call -> "c " + call.<Integer>arg(0, Integer.class) + " " + call.principal().orElseThrow());
-assertThat(call("a", TOTAL)).isEqualTo("c 21 cluster:a");
-assertThat(world.await(begin("a", TOTAL)).summary().orElseThrow().crossClusterHops()).isEqualTo(1);
-provide("b", FunctionSpec.named("prices.total").version("2.0.0"), call -> "b");
-assertThat(call("a", TOTAL)).isEqualTo("b");
-provide("a", call -> "a");
-assertThat(call("a", TOTAL)).isEqualTo("a");
-assertThat(call("a", TOTAL.targetCluster("c"))).startsWith("c");
-assertFails(ErrorCode.UNKNOWN_FUNCTION, "not 'a'", () -> call("c", TOTAL.targetCluster("a")));
-}
+    @Test
+    void aCallGoesToTheNearestClusterUnlessItNamesOne() {
+        chain(PRICES);
+        provide(
+                "c",
+                FunctionSpec.named("prices.total").version("2.0.0"),
+                call ->
+                        "c "
+                                + call.<Integer>arg(0, Integer.class)
+                                + " "
+                                + call.principal().orElseThrow());
+        assertThat(call("a", TOTAL)).isEqualTo("c 21 cluster:a");
+        assertThat(world.await(begin("a", TOTAL)).summary().orElseThrow().crossClusterHops())
+                .isEqualTo(1);
+        provide("b", FunctionSpec.named("prices.total").version("2.0.0"), call -> "b");
+        assertThat(call("a", TOTAL)).isEqualTo("b");
+        provide("a", call -> "a");
+        assertThat(call("a", TOTAL)).isEqualTo("a");
+        assertThat(call("a", TOTAL.targetCluster("c"))).startsWith("c");
+        assertFails(
+                ErrorCode.UNKNOWN_FUNCTION, "not 'a'", () -> call("c", TOTAL.targetCluster("a")));
+    }
 
-@Test
-void aMappedCallPassesBetweenNodesThatAreNoActiveGateways() {
-FederationRule mapped = FederationRule.of("us", "us.#").mapPrefix("us", "");
-List.of("a-1", "a-2").forEach(node -> start(node, "b-1", mapped));
-List.of("b-1", "b-2").forEach(node -> start(node, "a-1"));
-world.advance(4_000);
-provide("b-2", call -> { call.progress(50, "half"); return "far"; });
+    @Test
+    void aMappedCallPassesBetweenNodesThatAreNoActiveGateways() {
+        FederationRule mapped = FederationRule.of("us", "us.#").mapPrefix("us", "");
+        List.of("a-1", "a-2").forEach(node -> start(node, "b-1", mapped));
+        List.of("b-1", "b-2").forEach(node -> start(node, "a-1"));
+        world.advance(4_000);
+        provide(
+                "b-2",
+                call -> {
+                    call.progress(50, "half");
+                    return "far";
+                });
 
-assertThat(call("a-2", Command.of("x", "us.prices.total"))).isEqualTo("far");
-assertFails(ErrorCode.UNKNOWN_FUNCTION, "prices.total", () -> call("a-2", TOTAL));
-}
+        assertThat(call("a-2", Command.of("x", "us.prices.total"))).isEqualTo("far");
+        assertFails(ErrorCode.UNKNOWN_FUNCTION, "prices.total", () -> call("a-2", TOTAL));
+    }
 
-@Test
-void aCacheableFunctionAnswersFromTheCacheOfItsOwnCluster() {
-chain(PRICES);
-AtomicInteger runs = new AtomicInteger();
-provide("b", FunctionSpec.named("prices.total").cacheable(Duration.ofMinutes(1)), call -> "run " + runs.incrementAndGet());
+    @Test
+    void aCacheableFunctionAnswersFromTheCacheOfItsOwnCluster() {
+        chain(PRICES);
+        AtomicInteger runs = new AtomicInteger();
+        provide(
+                "b",
+                FunctionSpec.named("prices.total").cacheable(Duration.ofMinutes(1)),
+                call -> "run " + runs.incrementAndGet());
 
-assertThat(List.of(call("a", TOTAL), call("a", TOTAL))).containsOnly("run 1");
-}
+        assertThat(List.of(call("a", TOTAL), call("a", TOTAL))).containsOnly("run 1");
+    }
 
-@Test
-void aTimeoutCancelsTheFunctionAndALostPathFailsTheCall() {
-chain(PRICES);
-List<RpcContext> running = new ArrayList<>();
-provide("c", call -> { running.add(call); return new CompletableFuture<>(); });
-assertFails(ErrorCode.CALL_TIMED_OUT, "", () -> call("a", TOTAL.timeout(Duration.ofSeconds(12))));
-world.advance(10);
-assertThat(running.get(0).isCancelled()).isTrue();
+    @Test
+    void aTimeoutCancelsTheFunctionAndALostPathFailsTheCall() {
+        chain(PRICES);
+        List<RpcContext> running = new ArrayList<>();
+        provide(
+                "c",
+                call -> {
+                    running.add(call);
+                    return new CompletableFuture<>();
+                });
+        assertFails(
+                ErrorCode.CALL_TIMED_OUT,
+                "",
+                () -> call("a", TOTAL.timeout(Duration.ofSeconds(12))));
+        world.advance(10);
+        assertThat(running.get(0).isCancelled()).isTrue();
 
-CompletionStage<RpcResult> open = begin("a", TOTAL);
-world.advance(10);
-world.cut("b", "c");
-assertFails(ErrorCode.PROVIDER_UNREACHABLE, "may have run", () -> world.await(open).result("x"));
-assertFails(ErrorCode.PROVIDER_UNREACHABLE, "has not run", () -> call("a", TOTAL));
-}
+        CompletionStage<RpcResult> open = begin("a", TOTAL);
+        world.advance(10);
+        world.cut("b", "c");
+        assertFails(
+                ErrorCode.PROVIDER_UNREACHABLE,
+                "may have run",
+                () -> world.await(open).result("x"));
+        assertFails(ErrorCode.PROVIDER_UNREACHABLE, "has not run", () -> call("a", TOTAL));
+    }
 
-@Test
-void aCallThatIsLostWhileADetourExistsFailsBeforeItsTimeout() {
-start("a", "b c", PRICES);
-start("b", "a c");
-start("c", "a b");
-provide("c", call -> "c");
-CompletionStage<RpcResult> open = begin("a", TOTAL);
-world.advance(0);
-world.cut("a", "c");
+    @Test
+    void aCallThatIsLostWhileADetourExistsFailsBeforeItsTimeout() {
+        start("a", "b c", PRICES);
+        start("b", "a c");
+        start("c", "a b");
+        provide("c", call -> "c");
+        CompletionStage<RpcResult> open = begin("a", TOTAL);
+        world.advance(0);
+        world.cut("a", "c");
 
-assertFails(ErrorCode.PROVIDER_UNREACHABLE, "may have run", () -> world.await(open).result("x"));
-assertThat(call("a", TOTAL)).isEqualTo("c");
-}
+        assertFails(
+                ErrorCode.PROVIDER_UNREACHABLE,
+                "may have run",
+                () -> world.await(open).result("x"));
+        assertThat(call("a", TOTAL)).isEqualTo("c");
+    }
 
-@Test
-void aCommandCanWaitForAClusterToJoin() {
-start("a", "b", PRICES);
-CompletionStage<RpcResult> waiting = begin("a", TOTAL.after(EventDependency.on("up", EventDependency.Type.FEDERATION_SYNC, "b.join")));
-world.advance(1_000);
-start("b", "a");
-provide("b", call -> "joined");
+    @Test
+    void aCommandCanWaitForAClusterToJoin() {
+        start("a", "b", PRICES);
+        CompletionStage<RpcResult> waiting =
+                begin(
+                        "a",
+                        TOTAL.after(
+                                EventDependency.on(
+                                        "up", EventDependency.Type.FEDERATION_SYNC, "b.join")));
+        world.advance(1_000);
+        start("b", "a");
+        provide("b", call -> "joined");
 
-assertThat(world.await(waiting).result("x").as(String.class)).isEqualTo("joined");
-}
+        assertThat(world.await(waiting).result("x").as(String.class)).isEqualTo("joined");
+    }
 
-@Test
-void aLinkHidesBlockedFunctionsAndRefusesCallsBeyondItsRate() {
-MpregClient a = start("a", "b", PRICES);
-accepting("b", new NeighbourSettings(List.of(), "", Map.of(), Map.of(FederationKind.RPC, List.of(TopicPattern.of("prices.secret"))), 1, 1));
-provide("b", FunctionSpec.named("prices.secret"), call -> "secret");
-provide("b", call -> "open");
+    @Test
+    void aLinkHidesBlockedFunctionsAndRefusesCallsBeyondItsRate() {
+        MpregClient a = start("a", "b", PRICES);
+        accepting(
+                "b",
+                new NeighbourSettings(
+                        List.of(),
+                        "",
+                        Map.of(),
+                        Map.of(FederationKind.RPC, List.of(TopicPattern.of("prices.secret"))),
+                        1,
+                        1));
+        provide("b", FunctionSpec.named("prices.secret"), call -> "secret");
+        provide("b", call -> "open");
 
-assertThat(a.rpc().functions("prices.#")).map(FunctionInfo::name).containsExactly("prices.total");
-assertThat(call("a", TOTAL)).isEqualTo("open");
-assertFails(ErrorCode.LIMIT_REACHED, "rate", () -> call("a", TOTAL));
-}
+        assertThat(a.rpc().functions("prices.#"))
+                .map(FunctionInfo::name)
+                .containsExactly("prices.total");
+        assertThat(call("a", TOTAL)).isEqualTo("open");
+        assertFails(ErrorCode.LIMIT_REACHED, "rate", () -> call("a", TOTAL));
+    }
 }

@@ -119,7 +119,7 @@ class FederatedTopicsTest extends FederationFixture {
         start("b", "a-1 c");
         start("c", "b");
         MpregClient a = start("a-1", "b", QUAKES.to("c"));
-world.until(() -> world.port("a-1").status().reachable().contains("c"));
+        world.until(() -> world.port("a-1").status().reachable().contains("c"));
         subscribe("c", "quakes.#");
         Ulid id = a.topics().publish("quakes.strong", 1).messageId();
         world.advance(50);

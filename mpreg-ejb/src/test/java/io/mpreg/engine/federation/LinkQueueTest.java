@@ -263,4 +263,20 @@ class LinkQueueTest extends FederationFixture {
         world.heal();
         world.until(() -> atC.equals(List.of(3, 2, 3)));
     }
+
+    @Test
+    void aGatewayThatPreparesToStopSendsThroughItsSuccessor() {
+        List.of("a-1", "a-2").forEach(node -> start(node, "b", QUAKES));
+        start("b", "a-1 a-2");
+        world.advance(4_000);
+        List<Integer> got = subscribe("b", "quakes.#");
+
+        world.node("a-1").prepareToLeave();
+        world.client("a-1").topics().publish(sure(1));
+        world.advance(2_000);
+        assertThat(got).containsExactly(1);
+        assertThat(world.link("b", "a").node()).isEqualTo("a-2");
+        world.node("a-1").stay();
+        world.until(() -> world.link("b", "a").node().equals("a-1"));
+    }
 }

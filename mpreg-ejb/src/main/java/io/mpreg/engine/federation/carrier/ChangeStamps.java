@@ -1,53 +1,78 @@
 package io.mpreg.engine.federation.carrier;
 
-import java.util.concurrent.atomic.AtomicLongArray;
-
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.relay.Relay;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.concurrent.atomic.AtomicLongArray;
+
 /**
- * The hybrid-clock stamps of this cluster's latest cache changes, by hash of region and key. A value that arrives with an older stamp only invalidates, so concurrent writes leave no stale entry. A collision costs a miss.
+ * The hybrid-clock stamps of this cluster's latest cache changes, by hash of region and key. A
+ * value that arrives with an older stamp only invalidates, so concurrent writes leave no stale
+ * entry. A collision costs a miss.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class ChangeStamps {
 
-private static final FrameType CHANGED = new FrameType(123, "federation.changed");
-private static final int SLOTS = 1 << 14;
+    private static final FrameType CHANGED = new FrameType(123, "federation.changed");
+    private static final int SLOTS = 1 << 14;
 
-private final FederationHost host;
-private final Relay relay;
-private final AtomicLongArray stamps = new AtomicLongArray(SLOTS);
+    private final FederationHost host;
+    private final Relay relay;
+    private final AtomicLongArray stamps = new AtomicLongArray(SLOTS);
 
-ChangeStamps(FederationHost host, Relay relay) {
-this.host = host;
-this.relay = relay;
-host.node.cluster().ifPresent(cluster -> cluster.onFrame(CHANGED, (from, bytes, offset, length) -> {
-BinaryReader in = Records.read(bytes, offset, length);
-stamps.accumulateAndGet((int) in.number(), in.number(), Math::max);
-}));
-}
+    ChangeStamps(FederationHost host, Relay relay) {
+        this.host = host;
+        this.relay = relay;
+        host.node
+                .cluster()
+                .ifPresent(
+                        cluster ->
+                                cluster.onFrame(
+                                        CHANGED,
+                                        (from, bytes, offset, length) -> {
+                                            BinaryReader in = Records.read(bytes, offset, length);
+                                            stamps.accumulateAndGet(
+                                                    (int) in.number(), in.number(), Math::max);
+                                        }));
+    }
 
-/** Stamps a change of this node, and tells the active gateway. */
-long stamp(String region, Invalidation changed) {
-long stamp = host.node.monitor().clock().next();
-int slot = slot(region, changed);
-stamps.accumulateAndGet(slot, stamp, Math::max);
-relay.otherGateway().ifPresent(gateway -> host.node.cluster().orElseThrow().send(gateway, Lane.INVALIDATION, CHANGED, Records.write(out -> out.number(slot).number(stamp))));
-return stamp;
-}
+    /** Stamps a change of this node, and tells the active gateway. */
+    long stamp(String region, Invalidation changed) {
+        long stamp = host.node.monitor().clock().next();
+        int slot = slot(region, changed);
+        stamps.accumulateAndGet(slot, stamp, Math::max);
+        relay.otherGateway()
+                .ifPresent(
+                        gateway ->
+                                host.node
+                                        .cluster()
+                                        .orElseThrow()
+                                        .send(
+                                                gateway,
+                                                Lane.INVALIDATION,
+                                                CHANGED,
+                                                Records.write(
+                                                        out -> out.number(slot).number(stamp))));
+        return stamp;
+    }
 
-/** Notes a change of another cluster, and returns whether it is the latest for its entries. */
-boolean isLatest(String region, Invalidation changed, long given) {
-long stamp = Math.min(given, host.node.monitor().clock().next());
-return stamps.getAndAccumulate(slot(region, changed), stamp, Math::max) < stamp && stamps.get(slot(region, "")) < stamp;
-}
+    /** Notes a change of another cluster, and returns whether it is the latest for its entries. */
+    boolean isLatest(String region, Invalidation changed, long given) {
+        long stamp = Math.min(given, host.node.monitor().clock().next());
+        return stamps.getAndAccumulate(slot(region, changed), stamp, Math::max) < stamp
+                && stamps.get(slot(region, "")) < stamp;
+    }
 
-private static int slot(String region, Invalidation changed) { return slot(region, changed.by() == Invalidation.By.KEY ? changed.value() : ""); }
+    private static int slot(String region, Invalidation changed) {
+        return slot(region, changed.by() == Invalidation.By.KEY ? changed.value() : "");
+    }
 
-private static int slot(String region, String key) { return Math.floorMod(31 * region.hashCode() + key.hashCode(), SLOTS); }
+    private static int slot(String region, String key) {
+        return Math.floorMod(31 * region.hashCode() + key.hashCode(), SLOTS);
+    }
 }

@@ -9,7 +9,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.monitor.Event;
@@ -166,8 +165,9 @@ public final class FederationEvents {
 
     /** Publishes {@code mpreg.federation.cluster.{cluster}.{change}}. */
     public void announce(String cluster, String change, Map<String, ?> facts) {
-topic("mpreg.federation.cluster." + cluster + '.' + change).ifPresent(topic -> publish(topic, facts));
-}
+        topic("mpreg.federation.cluster." + cluster + '.' + change)
+                .ifPresent(topic -> publish(topic, facts));
+    }
 
     /** Publishes a control event. */
     public void publish(TopicName topic, Map<String, ?> facts) {

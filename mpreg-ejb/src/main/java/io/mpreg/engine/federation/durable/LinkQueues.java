@@ -1,6 +1,7 @@
 package io.mpreg.engine.federation.durable;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
@@ -22,6 +23,7 @@ import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.federation.rule.ExportTable;
 import io.mpreg.engine.monitor.Activity;
+import io.mpreg.engine.queue.spi.QueueExport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +44,7 @@ public final class LinkQueues {
 
     public static final String PREFIX = QueueExport.LINK_QUEUES;
 
+    static final String CONTENT_TYPE = "application/x-mpreg-federation";
     static final String STRATEGY = "strategy";
     static final String SHARED = "shared";
 
@@ -156,8 +159,9 @@ public final class LinkQueues {
         if (shared) {
             headers.put(SHARED, "true");
         }
-        return QueueMessage.of(new Payload("application/x-mpreg-federation", message.toBytes()))
-                .messageId(message.id()).guarantee(Guarantee.AT_LEAST_ONCE)
+        return QueueMessage.of(new Payload(CONTENT_TYPE, message.toBytes()))
+                .messageId(message.id())
+                .guarantee(Guarantee.AT_LEAST_ONCE)
                 .headers(new Headers(headers))
                 .timeToLive(Duration.ofMillis(message.lifeMs()));
     }
@@ -166,10 +170,12 @@ public final class LinkQueues {
     public CompletableFuture<SendReceipt> store(
             Export export, FederationMessage message, boolean shared) {
         return store(export.cluster(), entry(message, export.rule().strategy(), shared));
-}
+    }
 
-public CompletableFuture<SendReceipt> store(String cluster, QueueMessage entry) {
-return CompletableFuture.completedFuture(cluster).thenCompose(target -> queues.sendAsync(open(target), entry)).exceptionally(
+    public CompletableFuture<SendReceipt> store(String cluster, QueueMessage entry) {
+        return CompletableFuture.completedFuture(cluster)
+                .thenCompose(target -> queues.sendAsync(open(target), entry))
+                .exceptionally(
                         failure -> {
                             MpregException error = FederationHost.typed(failure);
                             host.events.count(cluster, DropCause.OVERFLOW);

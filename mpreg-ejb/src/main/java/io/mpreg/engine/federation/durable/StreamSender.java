@@ -155,6 +155,11 @@ final class StreamSender {
     }
 
     private void take(Delivery<Payload> delivery) {
+        if (!delivery.payload().contentType().equals(LinkQueues.CONTENT_TYPE)) {
+            delivery.nack(
+                    Refusal.deadLetter("its transaction was committed while federation was off"));
+            return;
+        }
         unsent.add(delivery);
         heldBytes += delivery.payload().size();
         host.memory.add(delivery.payload().size());

@@ -7,6 +7,7 @@ import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.spi.LinkListener;
+import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
@@ -27,7 +28,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
 
     private static final int MAX_RECORD_BYTES = 256 << 20;
     private static final int GOING_AWAY = 1001;
-private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
+    private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
 
     /** The user of an accepted socket. */
     final String principal;
@@ -47,7 +48,7 @@ private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
     private LinkMeter meter = new LinkMeter();
     private @Nullable Channel channel;
     private String peer = "";
-    private boolean sending;
+    private volatile boolean sending;
     private volatile boolean ended;
     private volatile long heardAt;
     private long drainedAt;
@@ -104,6 +105,10 @@ private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
     }
 
     void flushLater() {
+        // A busy loop must not keep a full frame waiting behind all its tasks.
+        if (output.hasFullFrame()) {
+            flush();
+        }
         flushLater.run();
     }
 
@@ -162,9 +167,9 @@ private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
 
     @Override
     public void sent() {
+        sending = false;
         host.linkLoop.execute(
                 () -> {
-                    sending = false;
                     if (output.hasCredit()) {
                         drainedAt = host.clock.nanos();
                     }
@@ -289,11 +294,13 @@ private static final Duration MAX_CLOCK_LEAD = Duration.ofHours(2);
     }
 
     /* A wrong clock in another cluster must not carry this cluster's away. */
-private void observe(long stamp) {
-if (HybridClock.millis(stamp) - host.clock.millis() < MAX_CLOCK_LEAD.toMillis()) { host.node.monitor().clock().observe(stamp); }
-}
+    private void observe(long stamp) {
+        if (HybridClock.millis(stamp) - host.clock.millis() < MAX_CLOCK_LEAD.toMillis()) {
+            host.node.monitor().clock().observe(stamp);
+        }
+    }
 
-private void pong(long number) {
+    private void pong(long number) {
         if (pinging && number == ping) {
             pinging = false;
             long nanos = host.clock.nanos() - pingedAt;

@@ -63,6 +63,10 @@ final class LinkOutput {
         return credit > 0;
     }
 
+    boolean hasFullFrame() {
+        return bulk.bytes > 8L * CHUNK;
+    }
+
     /** Returns the used share of the buffer for messages. */
     double utilisation() {
         return Math.min(1, (double) bulk.bytes / host.settings.bufferBytes());

@@ -180,6 +180,12 @@ final class ClusterSurvey {
         host.node
                 .router()
                 .announced()
-                .thenRunAsync(() -> host.events.announce(cluster.name(), change, Map.of("cluster", cluster.name(), "path", cluster.path())), host.linkLoop);
+                .thenRunAsync(
+                        () ->
+                                host.events.announce(
+                                        cluster.name(),
+                                        change,
+                                        Map.of("cluster", cluster.name(), "path", cluster.path())),
+                        host.linkLoop);
     }
 }

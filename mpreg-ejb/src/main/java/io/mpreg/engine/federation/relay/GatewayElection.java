@@ -7,6 +7,7 @@ import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.spi.LinkDialler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewayElection {
 
-private static final Duration JOIN_POLL = Duration.ofMillis(200);
+    private static final Duration JOIN_POLL = Duration.ofMillis(200);
 
-private final FederationHost host;
+    private final FederationHost host;
     private final ClusterDirectory directory;
     private final Gateway gateway;
     private final Member self;
     private volatile @Nullable LinkDialler dialler;
     private volatile @Nullable Member active;
+    private volatile boolean leaving;
 
     GatewayElection(FederationHost host, ClusterDirectory directory, Gateway gateway) {
         this.host = host;
@@ -69,21 +71,55 @@ private final FederationHost host;
     }
 
     /** Makes this node a candidate. */
-void stand(LinkDialler port) {
-dialler = port;
-host.node.cluster().ifPresentOrElse(cluster -> standWhenJoined(cluster, host.clock.nanos()), () -> host.linkLoop.execute(this::elect));
-}
+    void stand(LinkDialler port) {
+        dialler = port;
+        host.node
+                .cluster()
+                .ifPresentOrElse(
+                        cluster -> standWhenJoined(cluster, host.clock.nanos()),
+                        () -> host.linkLoop.execute(this::elect));
+    }
 
-/* A node that does not know the receivers on the other nodes yet would acknowledge their messages undelivered. */
-private void standWhenJoined(Cluster cluster, long since) {
-boolean joined = cluster.members().size() > 1 && cluster.members().stream().noneMatch(member -> cluster.describe(member).version().isEmpty());
-host.linkLoop.after(JOIN_POLL, () -> {
-if (joined || host.elapsed(since, host.settings.silence())) {
-cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY);
-elect();
-} else { standWhenJoined(cluster, since); }
-});
-}
+    /** Withdraws this node's candidacy, or renews it. */
+    void leaving(boolean now) {
+        leaving = now;
+        host.node
+                .cluster()
+                .filter(cluster -> dialler != null)
+                .ifPresent(
+                        cluster ->
+                                host.linkLoop.execute(
+                                        () -> {
+                                            if (now) {
+                                                cluster.catalog()
+                                                        .remove(Relay.GATEWAYS, self.node());
+                                                elect();
+                                            } else {
+                                                standWhenJoined(cluster, host.clock.nanos());
+                                            }
+                                        }));
+    }
+
+    /* A node that does not know the receivers on the other nodes yet would acknowledge their messages undelivered. */
+    private void standWhenJoined(Cluster cluster, long since) {
+        boolean joined =
+                cluster.members().size() > 1
+                        && cluster.members().stream()
+                                .noneMatch(member -> cluster.describe(member).version().isEmpty());
+        host.linkLoop.after(
+                JOIN_POLL,
+                () -> {
+                    if (leaving) {
+                        return;
+                    }
+                    if (joined || host.elapsed(since, host.settings.silence())) {
+                        cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY);
+                        elect();
+                    } else {
+                        standWhenJoined(cluster, since);
+                    }
+                });
+    }
 
     /** Returns the active gateway; null if there is none. */
     @Nullable Member active() {

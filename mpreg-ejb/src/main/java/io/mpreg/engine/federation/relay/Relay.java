@@ -19,6 +19,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -94,6 +95,10 @@ public final class Relay {
         }
     }
 
+    public void leaving(boolean now) {
+        election.leaving(now);
+    }
+
     public LinkListener accept(Channel channel, String principal) {
         return gateway.links.accept(channel, principal);
     }
@@ -109,9 +114,11 @@ public final class Relay {
     }
 
     /** Returns the active gateway if it is another node. */
-public Optional<Member> otherGateway() { return Optional.ofNullable(election.other()); }
+    public Optional<Member> otherGateway() {
+        return Optional.ofNullable(election.other());
+    }
 
-/** Sends a signal. */
+    /** Sends a signal. */
     public void send(Envelope envelope) {
         send(envelope, HopStrategy.SHORTEST_PATH);
     }

@@ -58,4 +58,7 @@ public interface FederationPort {
 
     /** Ends the links. The link queues still take messages, which leave after the next start. */
     void close();
+
+    /** Leaves the links to another gateway before this node stops, or takes that back. */
+    void leaving(boolean now);
 }

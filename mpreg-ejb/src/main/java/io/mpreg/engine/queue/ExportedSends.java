@@ -1,0 +1,118 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.RoutedReceipt;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueEvents;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueExport;
+import io.mpreg.engine.topic.TopicName;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The checked sends that go to other clusters. A receipt names their link queues.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+record ExportedSends(QueueExport port, QueueEngine engine, TopicSender topics) {
+
+    /** Returns the link queue for a send to a queue, or that queue if the send stays. */
+    String destination(Caller sender, String queue, QueueMessage message) {
+        List<String> links =
+                port.divert(
+                                sender,
+                                queue,
+                                Optional.empty(),
+                                message.headers(),
+                                () -> engine.exists(queue))
+                        .linkQueues();
+        if (links.isEmpty()) {
+            return queue;
+        }
+        QueueArguments.check(queue);
+        return links.get(0);
+    }
+
+    CompletableFuture<SendReceipt> send(
+            String link,
+            String name,
+            Optional<SendStrategy> strategy,
+            QueueMessage message,
+            MessageContent content) {
+        return port.store(link, port.entry(link, name, strategy, message, content));
+    }
+
+    /** Returns the queues and link queues that a send by topic would reach. */
+    List<String> choose(
+            Caller sender,
+            SendStrategy strategy,
+            MessageContent content,
+            Supplier<List<String>> here) {
+        QueueExport.Diversion way = divert(sender, strategy, content);
+        return Stream.concat(
+                        way.here() ? here.get().stream() : Stream.empty(),
+                        way.linkQueues().stream())
+                .toList();
+    }
+
+    /** Sends by topic. It fails if a link queue refuses, even if other queues have the message. */
+    CompletableFuture<RoutedReceipt> route(
+            Caller sender,
+            SendStrategy strategy,
+            QueueMessage message,
+            MessageContent content,
+            Supplier<CompletableFuture<RoutedReceipt>> here) {
+        QueueExport.Diversion way = divert(sender, strategy, content);
+        Ulid id = message.messageId().orElseThrow();
+        CompletableFuture<RoutedReceipt> all =
+                way.here()
+                        ? here.get()
+                        : CompletableFuture.completedFuture(
+                                new RoutedReceipt(
+                                        id,
+                                        QueueEvents.correlation(content, id).toString(),
+                                        List.of(),
+                                        List.of(),
+                                        strategy));
+        for (String link : way.linkQueues()) {
+            all =
+                    all.thenCombine(
+                            send(
+                                    link,
+                                    content.topic().orElseThrow(),
+                                    Optional.of(strategy),
+                                    message,
+                                    content),
+                            (before, sent) ->
+                                    new RoutedReceipt(
+                                            id,
+                                            before.correlationId(),
+                                            Stream.concat(before.queues().stream(), Stream.of(link))
+                                                    .toList(),
+                                            before.matchedPatterns(),
+                                            strategy,
+                                            false,
+                                            before.routingTime()));
+        }
+        return all;
+    }
+
+    private QueueExport.Diversion divert(
+            Caller sender, SendStrategy strategy, MessageContent content) {
+        String topic = content.topic().orElseThrow();
+        return port.divert(
+                sender,
+                topic,
+                Optional.of(strategy),
+                content.headers(),
+                () -> !topics.candidates(TopicName.of(topic)).isEmpty());
+    }
+}
