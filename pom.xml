@@ -29,6 +29,8 @@
     <!-- Servers -->
     <liberty.version>26.0.0.3</liberty.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
+    <!-- Below liberty-config -->
+    <servers.folder>target</servers.folder>
 
     <!-- Provided by the servers -->
     <jakartaee.version>10.0.0</jakartaee.version>
@@ -46,6 +48,10 @@
     <microraft.version>0.9</microraft.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <htm.version>3.1.1</htm.version>
+
+    <!-- Bundled in the command line -->
+    <picocli.version>4.7.7</picocli.version>
 
     <!-- Tests -->
     <jazzer.version>0.30.0</jazzer.version>
@@ -78,6 +84,8 @@
 
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
+    <!-- For JVMs that end before the optimising compiler pays -->
+    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</short-lived.argLine>
   </properties>
 
   <dependencyManagement>
@@ -498,6 +506,32 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <!-- Makes it/release/target/mpreg-VERSION.zip. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <defaultGoal>package</defaultGoal>
+      </build>
+    </profile>
+    <!-- A server version from the command line is unpacked in a folder of its own. -->
+    <profile>
+      <id>other-liberty</id>
+      <activation>
+        <property><name>liberty.version</name></property>
+      </activation>
+      <properties>
+        <servers.folder>target/other/${liberty.version}-${wildfly.version}</servers.folder>
+      </properties>
+    </profile>
+    <profile>
+      <id>other-wildfly</id>
+      <activation>
+        <property><name>wildfly.version</name></property>
+      </activation>
+      <properties>
+        <servers.folder>target/other/${liberty.version}-${wildfly.version}</servers.folder>
+      </properties>
     </profile>
   </profiles>
 </project>

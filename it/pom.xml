@@ -16,6 +16,7 @@
     <module>sample</module>
     <module>orders</module>
     <module>test</module>
+    <module>cli</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>
@@ -32,6 +33,12 @@
       </activation>
       <modules>
         <module>coverage</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>release</id>
+      <modules>
+        <module>release</module>
       </modules>
     </profile>
   </profiles>

@@ -26,21 +26,21 @@
               <goal>unpack</goal>
             </goals>
             <configuration>
-              <markersDirectory>${project.build.directory}/markers</markersDirectory>
+              <markersDirectory>${project.basedir}/${servers.folder}/markers</markersDirectory>
               <artifactItems>
                 <artifactItem>
                   <groupId>io.openliberty</groupId>
                   <artifactId>openliberty-runtime</artifactId>
                   <version>${liberty.version}</version>
                   <type>zip</type>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <outputDirectory>${project.basedir}/${servers.folder}</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.wildfly</groupId>
                   <artifactId>wildfly-dist</artifactId>
                   <version>${wildfly.version}</version>
                   <type>zip</type>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <outputDirectory>${project.basedir}/${servers.folder}</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -60,7 +60,7 @@
             </goals>
             <configuration>
               <target>
-                <property name="wildfly" location="${project.build.directory}/wildfly-${wildfly.version}"/>
+                <property name="wildfly" location="${project.basedir}/${servers.folder}/wildfly-${wildfly.version}"/>
                 <property name="script" location="src/main/wildfly/mpreg.cli"/>
                 <property name="made" location="${wildfly}/standalone/configuration/standalone-mpreg.xml"/>
                 <uptodate property="prepared" srcfile="${script}" targetfile="${made}"/>

@@ -51,7 +51,7 @@ public final class JournalCommand {
     }
 
     /** Runs a command; returns its exit code. */
-    static int run(PrintStream out, PrintStream err, String... arguments) {
+    public static int run(PrintStream out, PrintStream err, String... arguments) {
         List<String> words = List.of(arguments);
         if (words.size() < 2) {
             return usage(err);

@@ -1,0 +1,153 @@
+package io.mpreg.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.cli.command.BenchCommand;
+import io.mpreg.cli.command.CacheCommands;
+import io.mpreg.cli.command.CallCommand;
+import io.mpreg.cli.command.ContextCommands;
+import io.mpreg.cli.command.DeadLetterCommands;
+import io.mpreg.cli.command.JournalCommands;
+import io.mpreg.cli.command.ListCommand;
+import io.mpreg.cli.command.MonitorCommands;
+import io.mpreg.cli.command.QueueCommands;
+import io.mpreg.cli.command.QueueMessageCommands;
+import io.mpreg.cli.command.ReplicaCommands;
+import io.mpreg.cli.command.TopCommand;
+import io.mpreg.cli.command.TopicCommands;
+import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.wire.DurationText;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * Parses the arguments, runs one command, and turns its failure into a message and an exit code.
+ */
+@Command(
+        name = "mpreg",
+        description = "Uses and operates an MPREG cluster.",
+        synopsisSubcommandLabel = "COMMAND",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:done", "1:refused", "2:wrong use", "3:unreachable"})
+public final class Main {
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "Shows this help.")
+    boolean help;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Shows the version.")
+    boolean version;
+
+    @CommandLine.Spec @Nullable CommandSpec spec;
+
+    private Main() {}
+
+    @Command(description = "Prints the completion script for bash and zsh.")
+    void completion() {
+        CommandLine root = Objects.requireNonNull(spec).commandLine();
+        root.getOut().println(AutoComplete.bash(root.getCommandName(), root));
+    }
+
+    /** Runs a command and ends the JVM with its exit code. */
+    public static void main(String[] arguments) {
+        // The client's log would repeat what the commands report.
+        java.util.logging.LogManager.getLogManager().reset();
+        System.exit(
+                run(
+                        new Terminal(
+                                System.in,
+                                utf8(FileDescriptor.out),
+                                utf8(FileDescriptor.err),
+                                System.getenv(),
+                                Terminal.isAttached()),
+                        arguments));
+    }
+
+    /** Runs a command; returns its exit code. */
+    public static int run(Terminal terminal, String... arguments) {
+        try (Connector connector = new Connector(terminal)) {
+            return commands(terminal, connector)
+                    .setExpandAtFiles(false)
+                    .setCaseInsensitiveEnumValuesAllowed(true)
+                    .registerConverter(Duration.class, Main::duration)
+                    .registerConverter(Guarantee.class, Main::guarantee)
+                    .setOut(new PrintWriter(terminal.out(), true, UTF_8))
+                    .setErr(new PrintWriter(terminal.err(), true, UTF_8))
+                    .setExecutionExceptionHandler(
+                            (failure, line, parsed) -> terminal.report(CommandFailure.of(failure)))
+                    .execute(arguments);
+        }
+    }
+
+    private static CommandLine commands(Terminal terminal, Connector connector) {
+        CommandLine root =
+                new CommandLine(new Main())
+                        .addMixin("terminal", terminal)
+                        .addMixin("connector", connector);
+        root.getCommandSpec()
+                .version("mpreg " + Main.class.getPackage().getImplementationVersion());
+        CommandLine queue = new CommandLine(new QueueCommands(connector));
+        new QueueMessageCommands(connector).all().forEach(queue::addSubcommand);
+        new DeadLetterCommands(connector).all().forEach(queue::addSubcommand);
+        new TopicCommands(connector).all().forEach(root::addSubcommand);
+        root.addSubcommand(new CallCommand(connector))
+                .addSubcommand(queue)
+                .addSubcommand(new CacheCommands(connector))
+                .addSubcommand(new TopCommand(connector));
+        new MonitorCommands(connector).all().forEach(root::addSubcommand);
+        root.addSubcommand(new ReplicaCommands(connector));
+        ListCommand.nouns(connector).forEach(root::addSubcommand);
+        return root.addSubcommand(new JournalCommands(terminal))
+                .addSubcommand(new BenchCommand(connector))
+                .addSubcommand(new ContextCommands(connector));
+    }
+
+    private static Duration duration(String text) {
+        return DurationText.parse(text.strip())
+                .orElseThrow(
+                        () ->
+                                new TypeConversionException(
+                                        "'"
+                                                + text
+                                                + "' is not a duration such as 500ms, 30s or 5m"));
+    }
+
+    private static Guarantee guarantee(String text) {
+        return Stream.of(Guarantee.values())
+                .filter(guarantee -> guarantee.name().equalsIgnoreCase(text.replace('-', '_')))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new TypeConversionException(
+                                        "'"
+                                                + text
+                                                + "' is not one of "
+                                                + List.of(Guarantee.values())));
+    }
+
+    private static PrintStream utf8(FileDescriptor stream) {
+        return new PrintStream(new FileOutputStream(stream), true, UTF_8);
+    }
+}

@@ -1,0 +1,173 @@
+package io.mpreg.cli.command;
+
+import static io.mpreg.cli.connection.RestClient.path;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.Formats;
+import io.mpreg.cli.terminal.Row;
+import io.mpreg.cli.terminal.Table;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs of {@code queue} for dead letters. */
+public final class DeadLetterCommands extends BaseCommand {
+    private static final long POLL_MS = 250;
+
+    /** The dead letters that an action takes, and its pace. */
+    static final class Selection {
+        @Parameters(index = "0", paramLabel = "QUEUE")
+        String queue = "";
+
+        @Option(names = "--cause", description = "Only those whose cause has this text.")
+        @Nullable String cause;
+
+        @Option(names = "--id", description = "Only this message; may be repeated.")
+        @Nullable List<String> ids;
+
+        @Option(names = "--per-second", paramLabel = "N", description = "The greatest rate.")
+        @Nullable Double perSecond;
+
+        Row body() {
+            if (cause != null && cause.isBlank()) {
+                throw CommandFailure.wrongUse(
+                        "--cause is empty; leave it out to take all dead letters");
+            }
+            return Row.of(
+                    "filter",
+                    Row.of("reason", cause, "messageIds", ids).fields(),
+                    "perSecond",
+                    perSecond);
+        }
+    }
+
+    public DeadLetterCommands(Connector connector) {
+        super(connector);
+    }
+
+    /** Returns the commands. */
+    public List<Object> all() {
+        return List.of(new Dead(), new Redrive(), new Move(), new Discard());
+    }
+
+    @Command(name = "dead", description = "Counts dead letters by cause.")
+    final class Dead implements Runnable {
+        @Parameters(paramLabel = "QUEUE")
+        String queue = "";
+
+        @Mixin ListOptions options = new ListOptions();
+
+        @Override
+        public void run() {
+            terminal.table(
+                    rest().list(
+                                    path("queues", queue, "dead-letters", "causes"),
+                                    options.query(),
+                                    options.limit),
+                    new Table()
+                            .numbers("messages")
+                            .time("first", "firstAt")
+                            .time("last", "lastAt")
+                            .texts("cause"));
+        }
+    }
+
+    @Command(name = "redrive", description = "Makes dead letters ready again.")
+    final class Redrive implements Callable<Integer> {
+        @Mixin Selection selection = new Selection();
+
+        @Mixin Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws InterruptedException {
+            run(
+                    "redrive",
+                    selection.queue,
+                    selection.body(),
+                    messages ->
+                            confirmation.require(terminal, messages + " will go back to ready."));
+            return 0;
+        }
+    }
+
+    @Command(name = "move", description = "Moves dead letters to another queue.")
+    final class Move implements Callable<Integer> {
+        @Mixin Selection selection = new Selection();
+
+        @Option(names = "--to", required = true, description = "The target queue.")
+        String target = "";
+
+        @Mixin Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws InterruptedException {
+            run(
+                    "move",
+                    selection.queue,
+                    selection.body().with("target", target),
+                    messages ->
+                            confirmation.require(
+                                    terminal, messages + " will go to " + target + "."));
+            return 0;
+        }
+    }
+
+    @Command(name = "discard", description = "Discards dead letters.")
+    final class Discard implements Callable<Integer> {
+        @Mixin Selection selection = new Selection();
+
+        @Mixin Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws InterruptedException {
+            run(
+                    "discard",
+                    selection.queue,
+                    selection.body(),
+                    messages ->
+                            confirmation.requireName(
+                                    terminal, messages + " will be discarded.", selection.queue));
+            return 0;
+        }
+    }
+
+    private void run(String action, String queue, Row body, Consumer<String> confirm)
+            throws InterruptedException {
+        String path = path("queues", queue, "dead-letters", action);
+        Row counted = rest().send("POST", path, body.with("dryRun", true));
+        if (counted.number("total") == 0) {
+            terminal.result(counted, "No dead letter of " + queue + " matches.");
+            return;
+        }
+        confirm.accept(Formats.count((long) counted.number("total"), "message") + " of " + queue);
+        Row task = finished(rest().send("POST", path, body));
+        terminal.result(task, task.text("done") + " of " + task.text("total") + " done.");
+        if (task.text("state").equals("FAILED")) {
+            throw CommandFailure.of(
+                    task.row("error").text("code"), task.row("error").text("detail"));
+        }
+        if (task.text("state").equals("CANCELLED")) {
+            throw CommandFailure.of(
+                    ErrorCode.CANCELLED.id(),
+                    "somebody stopped the task; the rest are still dead letters");
+        }
+    }
+
+    private Row finished(Row started) throws InterruptedException {
+        for (Row task = started; ; task = rest().get(path("tasks", task.text("task")))) {
+            boolean last = !task.text("state").equals("RUNNING");
+            terminal.progress((long) task.number("done"), (long) task.number("total"), last);
+            if (last) {
+                return task;
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.mpreg.cli.command;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.Formats;
+import io.mpreg.cli.terminal.Row;
+import io.mpreg.cli.terminal.Table;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code timeline}, {@code events}, {@code config} and {@code check}. */
+public final class MonitorCommands extends BaseCommand {
+    private static final Table EVENTS =
+            new Table()
+                    .time("time", "timestamp")
+                    .texts("cluster", "node")
+                    .text(
+                            "event",
+                            row ->
+                                    row.text("type")
+                                            + (row.text("success").equals("true") ? "" : " FAILED"))
+                    .texts("topic")
+                    .number("took", "latencyMs", Formats::duration)
+                    .text("id", row -> row.text("trackingId"));
+
+    /** The states of a monitoring plugin, in the order of their exit codes. */
+    private enum CheckState {
+        OK,
+        WARNING,
+        CRITICAL,
+        UNKNOWN
+    }
+
+    public MonitorCommands(Connector connector) {
+        super(connector);
+    }
+
+    /** Returns the commands. */
+    public List<Object> all() {
+        return List.of(new Timeline(), new Events(), new Config(), new Check());
+    }
+
+    @Command(
+            name = "timeline",
+            description = "Shows what happened to a message, call or correlation.")
+    final class Timeline implements Runnable {
+        @Parameters(paramLabel = "ID")
+        String id = "";
+
+        @Override
+        public void run() {
+            Row page = rest().list("timeline", Row.of("id", id), Integer.MAX_VALUE);
+            if (page.rows("items").isEmpty() && page.text("unanswered").isEmpty()) {
+                throw CommandFailure.of(
+                        ErrorCode.NOT_FOUND.id(),
+                        "no node remembers " + id + "; 'mpreg events' lists recent ids");
+            }
+            terminal.table(page, EVENTS);
+        }
+    }
+
+    @Command(name = "events", description = "Searches recent events, newest first.")
+    final class Events implements Runnable {
+        @Option(names = "--topic", description = "A pattern.")
+        @Nullable String topic;
+
+        @Option(names = "--system", description = "Such as rpc, pubsub, queue or cache.")
+        @Nullable String system;
+
+        @Option(names = "--failed", description = "Only failures.")
+        boolean failed;
+
+        @Option(names = "--since", description = "A time, or an age such as 15m.")
+        @Nullable String since;
+
+        @Option(names = "--limit", description = "The greatest number of events. Default: 50.")
+        int limit = 50;
+
+        @Override
+        public void run() {
+            Row query = Row.of("topic", topic, "system", system, "since", since);
+            terminal.table(
+                    rest().list("events", failed ? query.with("failed", true) : query, limit),
+                    EVENTS);
+        }
+    }
+
+    @Command(name = "config", description = "Shows the effective configuration of a node.")
+    final class Config implements Runnable {
+        @Parameters(arity = "0..1", paramLabel = "NODE")
+        @Nullable String node;
+
+        @Mixin ListOptions options = new ListOptions();
+
+        @Override
+        public void run() {
+            String path =
+                    RestClient.path(
+                            "nodes",
+                            node == null ? rest().get("me").text("node") : node,
+                            "configuration");
+            terminal.table(
+                    rest().list(path, options.query(), options.limit),
+                    new Table().texts("key", "value", "source"));
+        }
+    }
+
+    @Command(
+            name = "check",
+            description =
+                    "Checks health and alerts as a Nagios plugin: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.",
+            exitCodeOnInvalidInput = 3)
+    final class Check implements Callable<Integer> {
+        @Override
+        public Integer call() {
+            try {
+                Row health = rest().get("health");
+                List<Row> alerts =
+                        rest().list("alerts", Row.of("sort", "severity"), 5).rows("items");
+                Row totals = rest().get("overview").row("totals");
+                CheckState state =
+                        Stream.concat(
+                                        Stream.of(health.text("status")),
+                                        alerts.stream().map(alert -> alert.text("severity")))
+                                .map(MonitorCommands::state)
+                                .max(Comparator.naturalOrder())
+                                .orElseThrow();
+                String reasons =
+                        alerts.isEmpty()
+                                ? health.text("reasons")
+                                : alerts.stream()
+                                        .map(alert -> alert.text("message"))
+                                        .collect(Collectors.joining("; "));
+                String figures =
+                        Stream.of("ready", "unacknowledged", "dead", "connections")
+                                .map(name -> name + "=" + totals.text(name))
+                                .collect(Collectors.joining(" ", " | ", ""));
+                return verdict(state, state == CheckState.OK ? "all healthy" : reasons, figures);
+            } catch (CommandFailure e) {
+                return verdict(CheckState.UNKNOWN, String.valueOf(e.getMessage()), "");
+            }
+        }
+    }
+
+    private static CheckState state(String status) {
+        return switch (status) {
+            case "HEALTHY" -> CheckState.OK;
+            case "CRITICAL" -> CheckState.CRITICAL;
+            default -> CheckState.WARNING;
+        };
+    }
+
+    private int verdict(CheckState state, String message, String figures) {
+        terminal.result(
+                Row.of("state", state, "message", message),
+                "MPREG " + state + " - " + message.replace('|', '/') + figures);
+        return state.ordinal();
+    }
+}

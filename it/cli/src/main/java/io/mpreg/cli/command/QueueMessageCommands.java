@@ -1,0 +1,147 @@
+package io.mpreg.cli.command;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.Message;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.Row;
+import io.mpreg.cli.terminal.Table;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs of {@code queue} that send, browse and consume messages. */
+public final class QueueMessageCommands extends BaseCommand {
+    public QueueMessageCommands(Connector connector) {
+        super(connector);
+    }
+
+    /** Returns the commands. */
+    public List<Object> all() {
+        return List.of(new Send(), new Browse(), new Consume());
+    }
+
+    @Command(name = "send", description = "Sends a message.")
+    final class Send implements Runnable {
+        @Mixin MessageOptions options = new MessageOptions();
+
+        @Option(names = "--delay", description = "The time before it is ready.")
+        Duration delay = Duration.ZERO;
+
+        @Option(names = "--ordering-key", description = "Messages with one key stay in order.")
+        Optional<String> key = Optional.empty();
+
+        @Override
+        public void run() {
+            String queue = options.destination;
+            QueueMessage message =
+                    QueueMessage.of(options.payload(terminal))
+                            .headers(new Headers(options.headers))
+                            .delay(delay);
+            message = options.guarantee.map(message::guarantee).orElse(message);
+            message = options.ttl.map(message::timeToLive).orElse(message);
+            SendReceipt receipt =
+                    client().queues().send(queue, key.map(message::orderingKey).orElse(message));
+            terminal.result(
+                    Row.of(
+                            "messageId",
+                            receipt.messageId(),
+                            "correlationId",
+                            receipt.correlationId(),
+                            "duplicate",
+                            receipt.duplicate(),
+                            "durability",
+                            receipt.durability()),
+                    receipt.messageId()
+                            + (receipt.duplicate() ? " is already in " : " sent to ")
+                            + queue);
+        }
+    }
+
+    @Command(name = "browse", description = "Lists messages without consuming them.")
+    final class Browse implements Runnable {
+        @Parameters(paramLabel = "QUEUE")
+        String queue = "";
+
+        @Option(names = "--dead", description = "Dead letters in place of waiting messages.")
+        boolean dead;
+
+        @Option(
+                names = "--filter",
+                description = "A part of the message; with --dead, of its cause.")
+        @Nullable String filter;
+
+        @Option(names = "--limit", description = "The greatest number of messages. Default: 20.")
+        int limit = 20;
+
+        @Override
+        public void run() {
+            Table table =
+                    new Table()
+                            .text("message", row -> row.text("messageId"))
+                            .time("sent", "sentAt")
+                            .numbers("attempts")
+                            .texts(dead ? "cause" : "topic")
+                            .text("payload", Payloads::textOf);
+            terminal.table(
+                    rest().list(
+                                    RestClient.path(
+                                            "queues", queue, dead ? "dead-letters" : "messages"),
+                                    Row.of("filter", filter, "payload", true),
+                                    limit),
+                    table);
+        }
+    }
+
+    @Command(
+            name = "consume",
+            description = "Prints messages, and acknowledges each once it is written.")
+    final class Consume implements Callable<Integer> {
+        @Parameters(paramLabel = "QUEUE")
+        String queue = "";
+
+        @Mixin MessageStream stream = new MessageStream();
+
+        @Override
+        public Integer call() throws InterruptedException {
+            try (Consumer consumer =
+                    client().queues()
+                            .<Payload>consume(
+                                    ConsumerSpec.of(queue).prefetch(1).autoAck(false),
+                                    Payload.class,
+                                    delivery ->
+                                            stream.add(
+                                                    message(delivery),
+                                                    () ->
+                                                            delivery.ack()
+                                                                    .toCompletableFuture()
+                                                                    .join()))) {
+                stream.print(terminal, consumer.ended());
+            }
+            return 0;
+        }
+    }
+
+    private static Message<Payload> message(Delivery<Payload> delivery) {
+        return new Message<>(
+                delivery.messageId(),
+                delivery.topic().orElse(delivery.queue()),
+                delivery.payload(),
+                delivery.payload(),
+                delivery.headers(),
+                delivery.timestamp(),
+                false);
+    }
+}

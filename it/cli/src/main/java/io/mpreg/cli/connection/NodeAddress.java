@@ -1,0 +1,39 @@
+package io.mpreg.cli.connection;
+
+import io.mpreg.cli.terminal.CommandFailure;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Locale;
+
+/** The root of a node's web application, such as {@code http://host:9080/mpreg}. */
+record NodeAddress(String root) {
+    /** Parses a host and port, or any URL of the node: its console, REST interface or WebSocket. */
+    static NodeAddress parse(String text) {
+        try {
+            URI url = new URI(text.contains("://") ? text : "http://" + text);
+            String scheme =
+                    String.valueOf(url.getScheme())
+                            .toLowerCase(Locale.ROOT)
+                            .replaceFirst("^ws", "http");
+            if (url.getUserInfo() != null) {
+                throw CommandFailure.wrongUse("the URL must not hold credentials; use --user");
+            }
+            if (url.getHost() == null || !scheme.matches("https?")) {
+                throw invalid(text);
+            }
+            String path = url.getRawPath().replaceFirst("(/ws|/api/v1|/index\\.html)?/*$", "");
+            return new NodeAddress(
+                    scheme + "://" + url.getRawAuthority() + (path.isEmpty() ? "/mpreg" : path));
+        } catch (URISyntaxException e) {
+            throw invalid(text);
+        }
+    }
+
+    private static CommandFailure invalid(String text) {
+        return CommandFailure.wrongUse("'" + text + "' is not a URL such as http://localhost:9080");
+    }
+
+    String webSocket() {
+        return root.replaceFirst("^http", "ws") + "/ws";
+    }
+}

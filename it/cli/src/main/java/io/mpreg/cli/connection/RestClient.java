@@ -1,0 +1,138 @@
+package io.mpreg.cli.connection;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
+import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.Row;
+import io.mpreg.client.RemoteOptions;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Requests to a node's REST interface. They fail with a {@link CommandFailure}. */
+public final class RestClient {
+    private static final int PAGE = 1000;
+
+    private final RemoteOptions options;
+    private final String root;
+    private final HttpClient http;
+
+    RestClient(RemoteOptions options) {
+        this.options = options;
+        root = NodeAddress.parse(options.urls().get(0).toString()).root();
+        HttpClient.Builder builder =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .connectTimeout(options.patience());
+        options.tls().ifPresent(builder::sslContext);
+        http = builder.build();
+    }
+
+    /** Joins percent-encoded segments to a path. */
+    public static String path(String... segments) {
+        if (List.of(segments).contains("")) {
+            throw CommandFailure.wrongUse("a name must not be empty");
+        }
+        return Stream.of(segments).map(RestClient::encoded).collect(Collectors.joining("/"));
+    }
+
+    public Row get(String path) {
+        return get(path, Row.of());
+    }
+
+    public Row get(String path, Row query) {
+        StringJoiner parameters = new StringJoiner("&", "?", "").setEmptyValue("");
+        query.fields()
+                .forEach((name, value) -> parameters.add(name + "=" + encoded(value.toString())));
+        return send("GET", path + parameters, Row.of());
+    }
+
+    /** Reads pages up to a number of items, and returns them as one page. */
+    public Row list(String path, Row query, int limit) {
+        List<Map<?, ?>> items = new ArrayList<>();
+        Row next = query;
+        Row page;
+        do {
+            page = get(path, next.with("limit", Math.min(PAGE, limit - items.size())));
+            page.rows("items").forEach(item -> items.add(item.fields()));
+            next = query.with("cursor", page.text("cursor"));
+        } while (items.size() < limit && !page.text("cursor").isEmpty());
+        return page.with("items", items);
+    }
+
+    /** Sends a request; the headers are names and values in turn. */
+    public Row send(String method, String path, Row body, String... headers) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(root + "/api/v1/" + path))
+                        .timeout(options.timeout());
+        options.credentials()
+                .ifPresent(credentials -> request.header("Authorization", credentials.header()));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        if (body.fields().isEmpty()) {
+            request.method(method, HttpRequest.BodyPublishers.noBody());
+        } else {
+            request.header("Content-Type", Payload.JSON)
+                    .method(method, HttpRequest.BodyPublishers.ofString(body.json()));
+        }
+        try {
+            return reply(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
+        } catch (IOException e) {
+            throw CommandFailure.of(
+                    ErrorCode.UNAVAILABLE.id(),
+                    root
+                            + " does not answer: "
+                            + Objects.requireNonNullElse(e.getMessage(), "no connection"));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandFailure.of(e);
+        }
+    }
+
+    private Row reply(HttpResponse<byte[]> response) {
+        Row reply = parsed(response.body());
+        int status = response.statusCode();
+        if (status / 100 == 2 && !reply.fields().isEmpty()) {
+            return reply;
+        }
+        if (reply.text("code").startsWith("MPREG-")) {
+            throw CommandFailure.of(
+                    reply.text("code"),
+                    reply.text(reply.fields().containsKey("detail") ? "detail" : "message"));
+        }
+        ErrorCode code =
+                switch (status) {
+                    case 401 -> ErrorCode.NOT_AUTHENTICATED;
+                    case 403 -> ErrorCode.FORBIDDEN;
+                    default -> ErrorCode.UNAVAILABLE;
+                };
+        throw CommandFailure.of(
+                code.id(), root + " answers with HTTP " + status + " and no reply of a node");
+    }
+
+    private static Row parsed(byte[] body) {
+        try {
+            return Json.parse(body) instanceof Map<?, ?> fields ? new Row(fields) : Row.of();
+        } catch (JsonException e) {
+            return Row.of();
+        }
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}

@@ -1,0 +1,77 @@
+package io.mpreg.cli.terminal;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import java.nio.file.NoSuchFileException;
+
+/** The failure of a command, with MPREG's error code and the exit code. */
+public final class CommandFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private static final int REFUSED = 1;
+    private static final int WRONG_USE = 2;
+    private static final int UNREACHABLE = 3;
+
+    private final int exitCode;
+    private final String code;
+
+    private CommandFailure(int exitCode, String code, String message) {
+        super(code + ": " + message);
+        this.exitCode = exitCode;
+        this.code = code;
+    }
+
+    /** Creates the failure for wrong arguments. */
+    public static CommandFailure wrongUse(String message) {
+        return new CommandFailure(WRONG_USE, ErrorCode.BAD_REQUEST.id(), message);
+    }
+
+    /**
+     * Creates the failure for an error code, and adds the next step where the node cannot know it.
+     */
+    public static CommandFailure of(String code, String message) {
+        String text = message.replaceFirst("^MPREG-\\d+:? *", "");
+        return switch (ErrorCode.of(code).orElse(ErrorCode.INTERNAL)) {
+            case UNAVAILABLE ->
+                    new CommandFailure(
+                            UNREACHABLE, code, text + "; check --on, and that the node runs");
+            case NOT_AUTHENTICATED ->
+                    new CommandFailure(
+                            REFUSED,
+                            code,
+                            text + "; check --user and its password, or --token-file");
+            default -> new CommandFailure(REFUSED, code, text);
+        };
+    }
+
+    /** Converts whatever a command threw. */
+    public static CommandFailure of(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CommandFailure known) {
+                return known;
+            }
+            if (cause instanceof MpregException refused) {
+                return of(refused.code().id(), String.valueOf(refused.getMessage()));
+            }
+            if (cause instanceof IllegalArgumentException) {
+                return wrongUse(String.valueOf(cause.getMessage()));
+            }
+        }
+        return of(ErrorCode.INTERNAL.id(), failure.toString());
+    }
+
+    /** Creates the failure for a file that the user named. */
+    public static CommandFailure ofFile(Object file, Exception cause) {
+        return wrongUse(
+                cause instanceof NoSuchFileException
+                        ? "there is no file " + file
+                        : "the file " + file + " cannot be used: " + cause);
+    }
+
+    int exitCode() {
+        return exitCode;
+    }
+
+    String code() {
+        return code;
+    }
+}

@@ -1,0 +1,234 @@
+package io.mpreg.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.mpreg.cli.terminal.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The command line against a scripted REST interface. The contract suite runs it against real
+ * nodes.
+ */
+class MainTest {
+    @TempDir Path home;
+
+    private final Queue<String> replies = new ConcurrentLinkedQueue<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
+    private HttpServer node;
+    private String input = "";
+
+    private record Result(int exit, String out, String err) {}
+
+    @BeforeEach
+    void start() throws IOException {
+        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        node.createContext(
+                "/mpreg/api/v1/",
+                exchange -> {
+                    try (exchange) {
+                        requests.add(
+                                exchange.getRequestMethod()
+                                        + " "
+                                        + exchange.getRequestURI()
+                                        + " "
+                                        + new String(
+                                                exchange.getRequestBody().readAllBytes(), UTF_8)
+                                        + exchange.getRequestHeaders().get("Authorization"));
+                        String reply = replies.remove().replace('\'', '"');
+                        exchange.sendResponseHeaders(reply.startsWith("{\"code") ? 404 : 200, 0);
+                        exchange.getResponseBody().write(reply.getBytes(UTF_8));
+                    }
+                });
+        node.start();
+        environment.putAll(Map.of("HOME", home.toString(), "MPREG_ON", address()));
+    }
+
+    @AfterEach
+    void stop() {
+        node.stop(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s",
+                "http://%s/",
+                "HTTP://%s/mpreg/#/queues",
+                "ws://%s/mpreg/ws",
+                " http://%s/mpreg/api/v1/"
+            })
+    void everyAddressOfANodeLeadsToIt(String form) {
+        replies.add("{'items':[{'node':'web1'}]}");
+        environment.put("MPREG_ON", "unknown");
+        assertThat(run("node", "ls", "--on", form.formatted(address())).out).contains("web1");
+    }
+
+    @Test
+    void aListHasAllPages() {
+        replies.addAll(
+                List.of(
+                        "{'items':[{'queue':'a'}],'cursor':'x y'}",
+                        "{'items':[{'queue':'b'}],'unanswered':['web2']}"));
+        Result result = run("--json", "queue", "ls");
+        assertThat(result.out).startsWith("{\"items\":[{\"queue\":\"a\"},{\"queue\":\"b\"}]");
+        assertThat(result.err).contains("no answer from web2");
+        assertThat(requests.get(1)).contains("cursor=x%20y");
+    }
+
+    @Test
+    void aTableFitsTheTerminalAndShowsControlCharactersAsText() {
+        environment.put("COLUMNS", "80");
+        replies.add("{'items':[{'queue':'\\u001b[2J" + "q".repeat(200) + "','ready':1234567}]}");
+        String table = run("queue", "ls").out;
+        assertThat(table).contains("\\u001b[2J", "…", "1234567").doesNotContain("\033");
+        assertThat(table.lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',2,1", "y,1,1", "mail,0,2"})
+    void aPurgeNeedsTheName(String answer, int exit, int sent) {
+        replies.addAll(List.of("{'ready':3,'delayed':1}", "{'purged':4}"));
+        input = answer;
+        Result result = run("queue", "purge", "mail");
+        assertThat(result.err).contains("4 messages of mail");
+        assertThat(result.exit).isEqualTo(exit);
+        assertThat(requests).hasSize(sent);
+    }
+
+    @Test
+    void aTaskThatFailsLaterFailsTheCommand() {
+        replies.addAll(
+                List.of(
+                        "{'total':9}",
+                        "{'task':'t','state':'RUNNING'}",
+                        "{'state':'FAILED','done':4,'total':9,'error':{'code':'MPREG-1429','detail':'full'}}"));
+        assertThat(run("queue", "move", "a", "--to", "b", "-y"))
+                .isEqualTo(new Result(1, "4 of 9 done.", "MPREG-1429: full"));
+    }
+
+    @Test
+    void aRefusalIsJsonForScripts() {
+        replies.add("{'code':'MPREG-1404','detail':'no queue'}");
+        assertThat(run("queue", "info", "a", "--json"))
+                .isEqualTo(
+                        new Result(
+                                1,
+                                "",
+                                "{\"code\":\"MPREG-1404\",\"message\":\"MPREG-1404: no queue\"}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "queue",
+                "quue ls",
+                "pub a",
+                "pub a {b",
+                "pub a --file missing",
+                "top --interval soon",
+                "queue discard a --cause=",
+                "queue ls --on staging",
+                "queue ls --user ann",
+                "bench --bytes 1"
+            })
+    void wrongUseSendsNothing(String line) {
+        assertThat(run(line.isEmpty() ? new String[0] : line.split(" ")).exit).isEqualTo(2);
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aStoppedNodeIsUnreachable() {
+        node.stop(0);
+        assertThat(run("queue", "ls").exit).isEqualTo(3);
+        assertThat(run("check").out).startsWith("MPREG UNKNOWN - MPREG-1503");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HEALTHY,WARNING,1", "DEGRADED,CRITICAL,2", "CRITICAL,WARNING,2"})
+    void aCheckReportsTheWorstOfHealthAndAlerts(String status, String severity, int exit) {
+        replies.addAll(
+                List.of(
+                        "{'status':'" + status + "'}",
+                        "{'items':[{'severity':'" + severity + "'}]}",
+                        "{'totals':{}}"));
+        Result result = run("check");
+        assertThat(result.exit).isEqualTo(exit);
+        assertThat(result.out).startsWith(exit == 1 ? "MPREG WARNING" : "MPREG CRITICAL");
+    }
+
+    @Test
+    void theCredentialsOfAContextGoToItsNodeOnly() throws IOException {
+        run(
+                "context",
+                "add",
+                "prod",
+                "--token-file",
+                Files.writeString(home.resolve("token"), "secret\r\n").toString());
+        run("context", "use", "prod");
+        environment.remove("MPREG_ON");
+        replies.addAll(List.of("{'items':[]}", "{'items':[]}"));
+        run("node", "ls");
+        run("node", "ls", "--on", address());
+        assertThat(requests.get(0)).endsWith("[Bearer secret]");
+        assertThat(requests.get(1)).doesNotContain("secret");
+        run("context", "rm", "prod");
+        assertThat(run("context", "ls").out).doesNotContain("prod");
+    }
+
+    @Test
+    void settingsKeepTheirTypes() {
+        replies.add("{'queue':'a'}");
+        run("queue", "configure", "a", "ttlMs=5m", "maxRetries=3", "deadLetter=false", "type=FIFO");
+        assertThat(requests.get(0))
+                .contains(
+                        "{\"ttlMs\":300000,\"maxRetries\":3,\"deadLetter\":false,\"type\":\"FIFO\"}");
+    }
+
+    @Test
+    void completionKnowsVerbsAndOptions() {
+        assertThat(run("completion").out).contains("complete -F", "redrive", "--cause");
+    }
+
+    private String address() {
+        return "127.0.0.1:" + node.getAddress().getPort();
+    }
+
+    private Result run(String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exit =
+                Main.run(
+                        new Terminal(
+                                new ByteArrayInputStream(input.getBytes(UTF_8)),
+                                new PrintStream(out, true, UTF_8),
+                                new PrintStream(err, true, UTF_8),
+                                environment,
+                                false),
+                        arguments);
+        return new Result(exit, out.toString(UTF_8).strip(), err.toString(UTF_8).strip());
+    }
+}

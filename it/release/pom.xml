@@ -1,0 +1,85 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.mpreg</groupId>
+    <artifactId>mpreg-it</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>mpreg-release</artifactId>
+  <packaging>pom</packaging>
+  <name>MPREG :: Release</name>
+  <description>The zip with everything that an installation needs</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-ear</artifactId>
+      <type>ear</type>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-cli</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>zip</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property name="root" location="../.."/>
+                <property name="release" value="mpreg-${project.version}"/>
+                <property name="folder" location="${project.build.directory}/${release}"/>
+                <delete dir="${folder}"/>
+                <delete file="${folder}.zip"/>
+                <copy file="${io.mpreg:mpreg-ear:ear}" tofile="${folder}/mpreg.ear"/>
+                <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
+                <copy todir="${folder}/bin" flatten="true">
+                  <fileset dir="../cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>
+                </copy>
+                <copy todir="${folder}">
+                  <fileset dir="${root}/liberty-config/src/main"/>
+                  <fileset dir="${root}" includes="README.md,docs/**"/>
+                </copy>
+
+                <!-- One line per file, in the format of sha256sum. -->
+                <delete dir="${folder}.sums"/>
+                <checksum algorithm="SHA-256" todir="${folder}.sums" pattern="{0}  {3}">
+                  <fileset dir="${folder}"/>
+                </checksum>
+                <concat destfile="${folder}/SHA256SUMS">
+                  <sort><fileset dir="${folder}.sums"/></sort>
+                  <filterchain><replacestring from="target/${release}/" to=""/></filterchain>
+                </concat>
+                <delete dir="${folder}.sums"/>
+                <chmod file="${folder}/bin/mpreg" perm="755"/>
+
+                <zip destfile="${folder}.zip">
+                  <zipfileset dir="${folder}" prefix="${release}" excludes="bin/mpreg"/>
+                  <zipfileset dir="${folder}" prefix="${release}" includes="bin/mpreg" filemode="755"/>
+                </zip>
+                <checksum file="${folder}.zip" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
