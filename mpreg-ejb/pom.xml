@@ -134,7 +134,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.argLine} @{coverage.agent}</argLine>
+          <argLine>${test.argLine} ${short-lived.argLine} @{coverage.agent}</argLine>
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>
@@ -187,4 +188,39 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Tests that look for races run last, with all cores and the optimising compiler. -->
+    <profile>
+      <id>all-tests</id>
+      <activation>
+        <property><name>!test</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludes><exclude>*StressTest,*LincheckTest,**/*$*</exclude></excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>races</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <includes><include>*StressTest,*LincheckTest</include></includes>
+                  <argLine>${test.argLine} @{coverage.agent}</argLine>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
