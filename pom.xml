@@ -48,6 +48,7 @@
     <microraft.version>0.9</microraft.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
 
     <!-- Bundled in the command line -->

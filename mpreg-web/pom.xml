@@ -58,17 +58,90 @@
   <build>
     <finalName>mpreg-web</finalName>
     <plugins>
+      <!-- The libraries of the console. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>preact</id>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.mvnpm</groupId>
+                  <artifactId>htm</artifactId>
+                  <version>${htm.version}</version>
+                  <includes>**/dist/htm.module.js,**/LICENSE</includes>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>preact</artifactId>
+                  <version>${preact.version}</version>
+                  <includes>**/preact.module.js,**/hooks.module.js,**/${preact.version}/LICENSE</includes>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
           <failOnMissingWebXml>false</failOnMissingWebXml>
+          <webResources>
+            <resource>
+              <directory>${project.build.directory}/webapp</directory>
+            </resource>
+          </webResources>
           <archive>
             <manifestEntries>
               <Class-Path>mpreg-ejb.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>console-libraries</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <!-- A bare import would need an inline import map, which the content security policy forbids. -->
+                <copy todir="target/webapp/console/lib" flatten="true" encoding="UTF-8">
+                  <fileset dir="target/dependency" includes="**/*.module.js"/>
+                  <filterchain><replacestring from='from"preact"' to='from"./preact.module.js"'/></filterchain>
+                </copy>
+                <copy todir="target/webapp/META-INF/licenses">
+                  <fileset dir="target/dependency"/>
+                  <regexpmapper from="(\w+)/[\d.]+/LICENSE" to="\1.txt" handledirsep="true"/>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <!-- Lints the scripts and fetches the browser's driver, where npm is installed. -->
+          <execution>
+            <id>lint-scripts</id>
+            <phase>test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <target>
+                <exec executable="npm" failonerror="true" failifexecutionfails="false">
+                  <arg line="ci --prefer-offline --ignore-scripts --no-audit --no-fund"/>
+                </exec>
+                <exec executable="npm" failonerror="true" failifexecutionfails="false">
+                  <arg line="run lint"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -14,7 +14,7 @@
     <test.port>21380</test.port>
     <test.https.port>21381</test.https.port>
     <keys>${project.build.directory}/keys</keys>
-    <servers>${project.basedir}/../../liberty-config/target</servers>
+    <servers>${project.basedir}/../../liberty-config/${servers.folder}</servers>
   </properties>
 
   <dependencies>
@@ -153,10 +153,11 @@
           <dependenciesToScan>
             <dependency>io.mpreg:mpreg-contract</dependency>
           </dependenciesToScan>
+          <argLine>${test.argLine} ${short-lived.argLine}</argLine>
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <arquillian.launch>liberty</arquillian.launch>
-            <server.agent>${coverage.agent}</server.agent>
+            <server.options>${short-lived.argLine} ${coverage.agent}</server.options>
             <liberty.home>${servers}/wlp</liberty.home>
             <liberty.usr>${project.build.directory}/usr</liberty.usr>
             <mpreg.test.port>${test.port}</mpreg.test.port>
@@ -167,6 +168,8 @@
             <mpreg.test.sample>${project.basedir}/../sample/target/desk.war</mpreg.test.sample>
             <mpreg.test.orders>${project.basedir}/../orders/target/orders.war</mpreg.test.orders>
             <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
+            <mpreg.test.cli>${project.basedir}/../cli/mpreg</mpreg.test.cli>
+            <mpreg.test.console>${project.basedir}/../../mpreg-web/src/test/js/console.browser.mjs</mpreg.test.console>
             <mpreg.test.api>${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar</mpreg.test.api>
             <mpreg.test.log>${project.build.directory}/usr/servers/contract/logs/messages.log</mpreg.test.log>
           </systemPropertyVariables>

@@ -14,7 +14,7 @@
     <test.port>21390</test.port>
     <test.https.port>21753</test.https.port>
     <keys>${project.build.directory}/keys</keys>
-    <servers>${project.basedir}/../../liberty-config/target</servers>
+    <servers>${project.basedir}/../../liberty-config/${servers.folder}</servers>
   </properties>
 
   <dependencies>
@@ -125,10 +125,11 @@
           <dependenciesToScan>
             <dependency>io.mpreg:mpreg-contract</dependency>
           </dependenciesToScan>
+          <argLine>${test.argLine} ${short-lived.argLine}</argLine>
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <arquillian.launch>wildfly</arquillian.launch>
-            <server.agent>${coverage.agent}</server.agent>
+            <server.options>${short-lived.argLine} ${coverage.agent}</server.options>
             <wildfly.home>${servers}/wildfly-${wildfly.version}</wildfly.home>
             <wildfly.base>${project.build.directory}/base</wildfly.base>
             <wildfly.modules>${project.build.directory}/modules</wildfly.modules>
@@ -142,6 +143,8 @@
             <mpreg.test.sample>${project.basedir}/../sample/target/desk.war</mpreg.test.sample>
             <mpreg.test.orders>${project.basedir}/../orders/target/orders.war</mpreg.test.orders>
             <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
+            <mpreg.test.cli>${project.basedir}/../cli/mpreg</mpreg.test.cli>
+            <mpreg.test.console>${project.basedir}/../../mpreg-web/src/test/js/console.browser.mjs</mpreg.test.console>
             <mpreg.test.api>${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar</mpreg.test.api>
             <mpreg.test.log>${project.build.directory}/base/log/server.log</mpreg.test.log>
           </systemPropertyVariables>

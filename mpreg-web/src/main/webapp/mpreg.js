@@ -65,16 +65,16 @@ function scoped(correlationId, headers, action) {
 /* `{name}` takes one segment, `{name+}` several, and `{name%}` any text, which is escaped. */
 function template(text) {
   const hex = (byte) => `%${byte.toString(16).toUpperCase().padStart(2, "0")}`;
-  const escape = (value) =>
+  const encode = (value) =>
     value.replace(/[^\p{L}\p{Nd}_\-:/@+=]/gu, (c) => Array.from(new TextEncoder().encode(c), hex).join("")) || "%";
   return (...values) =>
-    text.replace(/\{(\w+)([%+]?)\}/g, (all, name, form) => {
+    text.replace(/\{(\w+)([%+]?)\}/g, (_, name, form) => {
       const value = values.shift()?.toString();
       if (value === undefined) {
         return form === "+" ? "#" : "*";
       }
       if (form === "%") {
-        return escape(value);
+        return encode(value);
       }
       if (!(form ? value.split(".") : [value]).every((part) => /^[\p{L}\p{Nd}_\-:/@%+=]+$/u.test(part))) {
         throw new MpregError("MPREG-1400", `${name}: '${value}' cannot stand in a topic`, { field: name });

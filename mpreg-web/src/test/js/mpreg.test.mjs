@@ -116,7 +116,10 @@ test("batches the requests of one task into one frame", async () => {
   const mpreg = await it.connect();
   const socket = it.last();
   const send = socket.send.bind(socket);
-  socket.send = (text) => (frames++, send(text));
+  socket.send = (text) => {
+    frames++;
+    send(text);
+  };
   await Promise.all([mpreg.publish("a"), mpreg.publish("b"), mpreg.publish("c")]);
   assert.equal(frames, 1);
   mpreg.close();
@@ -128,13 +131,16 @@ test("refuses oversized and unserializable requests without sending them", async
   const sizes = [];
   const socket = it.last();
   const send = socket.send.bind(socket);
-  socket.send = (text) => (sizes.push(new TextEncoder().encode(text).length), send(text));
+  socket.send = (text) => {
+    sizes.push(new TextEncoder().encode(text).length);
+    send(text);
+  };
   const failure = await mpreg.publish("a", "ä".repeat(35_000)).catch((e) => e);
   assert.equal(failure.code, "MPREG-1413");
   assert.equal(failure.details.limit, 70_000);
   assert.deepEqual(sizes, []);
   await assert.rejects(mpreg.publish("a", 1n), TypeError);
-  await Promise.all(Array.from({ length: 100 }, (ignored, n) => mpreg.publish("a", "ä".repeat(50 * n))));
+  await Promise.all(Array.from({ length: 100 }, (_, n) => mpreg.publish("a", "ä".repeat(50 * n))));
   assert.equal(it.of("publish").length, 100);
   assert(sizes.length > 5 && Math.max(...sizes) <= 65_536, sizes.join());
   await mpreg.register("long", () => "x".repeat(70_000));
@@ -318,7 +324,9 @@ test("answers invocations, reports failures, and aborts cancelled ones", async (
   });
   await mpreg.register("slow", ({ signal, progress }) => {
     progress(50, "half").catch(() => {});
-    return new Promise((resolve) => signal.addEventListener("abort", () => resolve((aborted = true))));
+    return new Promise((resolve) => signal.addEventListener("abort", resolve)).then(() => {
+      aborted = true;
+    });
   });
   it.last().push({ op: "rpc.invoke", invocation: "i1", provider: "bad", args: [] });
   it.last().push({ op: "rpc.invoke", invocation: "i2", provider: "slow", args: [] });

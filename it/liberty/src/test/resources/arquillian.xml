@@ -14,7 +14,7 @@
       <property name="appDeployTimeout">120</property>
       <property name="appUndeployTimeout">60</property>
       <property name="serverStartTimeout">120</property>
-      <property name="javaVmArguments">-Xmx512m ${server.agent}</property>
+      <property name="javaVmArguments">-Xmx512m ${server.options}</property>
     </configuration>
   </container>
 </arquillian>

@@ -39,7 +39,8 @@ public class BrowserFilter extends HttpFilter {
         Handshake.Notes notes = Handshake.Notes.of(request);
         response.setHeader("Content-Security-Policy", POLICY);
         response.setHeader("X-Content-Type-Options", "nosniff");
-        response.setHeader("Cache-Control", "no-cache");
+        // Files have the same time stamp in every version, so revalidation would miss an upgrade.
+        response.setHeader("Cache-Control", "no-store");
         response.setHeader("Vary", "Origin");
         if (OriginRule.isListed(node.settings(), notes.origin())) {
             allow(response, notes.origin());

@@ -28,6 +28,8 @@ public class CrossOriginFilter extends HttpFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (request.getRequestURI().equals(request.getContextPath() + "/mpreg.js")) {
+            // The file has the same time stamp in every version, so a cache would miss an upgrade.
+            response.setHeader("Cache-Control", "no-store");
             response.setHeader(ALLOW_ORIGIN, "*");
             chain.doFilter(request, response);
             return;

@@ -45,12 +45,21 @@ final class ServerCheck {
                                 + "; add them as docs/how-to/install.md shows");
     }
 
+    /** WildFly shows some APIs only to the web module, and others only to the EJB module. */
     private static boolean isVisible(String className) {
+        return load(className, ServerCheck.class)
+                .or(
+                        () ->
+                                load("io.mpreg.engine.time.Platform", ServerCheck.class)
+                                        .flatMap(engine -> load(className, engine)))
+                .isPresent();
+    }
+
+    private static Optional<Class<?>> load(String className, Class<?> from) {
         try {
-            Class.forName(className, false, ServerCheck.class.getClassLoader());
-            return true;
+            return Optional.of(Class.forName(className, false, from.getClassLoader()));
         } catch (ClassNotFoundException | LinkageError e) {
-            return false;
+            return Optional.empty();
         }
     }
 }

@@ -32,8 +32,7 @@ public final class CommandFailure extends RuntimeException {
         String text = message.replaceFirst("^MPREG-\\d+:? *", "");
         return switch (ErrorCode.of(code).orElse(ErrorCode.INTERNAL)) {
             case UNAVAILABLE ->
-                    new CommandFailure(
-                            UNREACHABLE, code, text + "; check --on, and that the node runs");
+                    new CommandFailure(UNREACHABLE, code, text + " (--on chooses the node)");
             case NOT_AUTHENTICATED ->
                     new CommandFailure(
                             REFUSED,

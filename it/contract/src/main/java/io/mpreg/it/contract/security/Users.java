@@ -23,14 +23,14 @@ import java.util.OptionalLong;
  * Credentials and requests of the test users. The registry has ann (administrator), bob (no role)
  * and cleo (clerk); others come with tokens.
  */
-final class Users {
+public final class Users {
     private Users() {}
 
     static String basic(String user) {
         return Credentials.basic(user, () -> user + "-secret").header();
     }
 
-    static String bearer(String user, int seconds, String... roles) {
+    public static String bearer(String user, int seconds, String... roles) {
         try {
             return "Bearer "
                     + TestKeys.tokenOf(

@@ -1,0 +1,199 @@
+package io.mpreg.it.contract.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.cli.Main;
+import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import io.mpreg.it.contract.Artefacts;
+import io.mpreg.it.contract.Node;
+import io.mpreg.it.contract.security.Users;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.ArquillianExtension;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The console and the command line against a secured node. */
+@ExtendWith(ArquillianExtension.class)
+public class ToolsIT {
+    private static final Map<String, String> ENVIRONMENT =
+            Map.of(
+                    "MPREG_ON",
+                    Node.http(),
+                    "MPREG_PASSWORD",
+                    "ann-secret",
+                    "XDG_CONFIG_HOME",
+                    "target");
+
+    @Deployment(testable = false)
+    public static EnterpriseArchive node() {
+        return Artefacts.configured(
+                "mpreg.node.id=web1\nmpreg.transport.secured=true\nmpreg.monitor.interval=1s");
+    }
+
+    @Test
+    void theConsoleWorksInChromium() throws Exception {
+        assumeTrue(
+                System.getenv("CI") != null
+                        || (onPath("chromium").isPresent() && onPath("npm").isPresent()),
+                "Chromium or Node.js is not installed");
+        execute(
+                "node",
+                System.getProperty("mpreg.test.console"),
+                onPath("chromium").orElseThrow(),
+                Node.http(),
+                "target/console",
+                Users.bearer("vera", 600, "mpreg-viewer"));
+    }
+
+    @Test
+    void theScriptRunsTheJar() throws Exception {
+        String id =
+                execute(
+                                System.getProperty("mpreg.test.cli"),
+                                "--user=ann",
+                                "pub",
+                                "cli.placed",
+                                "{\"total\":119.00}")
+                        .split(" ")[0];
+        assertThat(mpreg(0, "sub cli.* --backlog 1m -n 1 --for 1m"))
+                .contains("cli.placed {\"total\":119.00}");
+        assertThat(mpreg(0, "timeline " + id)).contains("message.published");
+        assertThat(mpreg(0, "events --topic cli.placed")).contains(id);
+    }
+
+    @Test
+    void deadLettersAreRedrivenByCause() {
+        mpreg(0, "queue create cli-mail ackTimeoutMs=5m");
+        assertThat(mpreg(1, "queue create cli-mail")).contains("MPREG-1409");
+        mpreg(0, "queue send cli-mail Müller");
+        mpreg(0, "queue send cli-mail other");
+        try (RemoteMpregClient client = client()) {
+            var consumer =
+                    client.queues()
+                            .<String>consume(
+                                    ConsumerSpec.of("cli-mail").autoAck(false),
+                                    String.class,
+                                    delivery ->
+                                            delivery.nack(
+                                                    Refusal.deadLetter(delivery.payload().text())));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> client.queues().deadLetters("cli-mail", 9).size() == 2);
+            consumer.close();
+        }
+        assertThat(mpreg(0, "queue dead cli-mail")).contains("Müller", "other");
+        assertThat(mpreg(0, "queue redrive cli-mail --cause Müller -y")).contains("1 of 1 done");
+        assertThat(mpreg(0, "queue ls --dead")).containsPattern("cli-mail +1 +0 +0 +1 ");
+        assertThat(mpreg(0, "queue consume cli-mail -n 1 --for 1m --json"))
+                .contains("\"payload\":\"Müller\"");
+        assertThat(mpreg(0, "queue browse cli-mail")).doesNotContain("Müller");
+        assertThat(mpreg(0, "queue discard cli-mail -y")).contains("1 of 1 done");
+        mpreg(0, "queue rm cli-mail -y");
+    }
+
+    @Test
+    void functionsTopicsAndCachesAreReached() {
+        try (RemoteMpregClient client = client()) {
+            client.rpc()
+                    .register(FunctionSpec.named("cli.echo"), call -> call.args().get(0).payload());
+            client.topics().subscribe("shell.#", String.class, message -> {});
+            client.cache("cli").put("a/b", "cached");
+            assertThat(mpreg(0, "call cli.echo [1,2]")).isEqualToIgnoringNewLines("[1,2]");
+            assertThat(mpreg(1, "call cli.none")).contains("MPREG-1001");
+            assertThat(mpreg(0, "explain shell.x")).contains("shell.#");
+            assertThat(mpreg(0, "cache get cli a/b")).contains("cached");
+            assertThat(mpreg(0, "cache invalidate cli --key a/b")).contains("1 key");
+            for (String line :
+                    List.of(
+                            "top",
+                            "config",
+                            "node ls",
+                            "function ls",
+                            "subscription ls",
+                            "session ls")) {
+                assertThat(mpreg(0, line)).contains("web1");
+            }
+        }
+    }
+
+    @Test
+    void benchmarksLeaveNothing() {
+        for (String workload : List.of("pubsub", "queue", "rpc")) {
+            assertThat(mpreg(0, "bench --json --for 50ms --in-flight 4 " + workload))
+                    .containsPattern("\"messages\":[1-9]");
+        }
+        assertThat(mpreg(0, "queue ls")).doesNotContain("bench.");
+    }
+
+    @Test
+    void noPartOfACompleteServerIsReportedMissing() throws IOException {
+        assertThat(Files.readAllLines(Path.of(System.getProperty("mpreg.test.log"))))
+                .filteredOn(line -> line.contains("MPREG needs parts"))
+                .isEmpty();
+    }
+
+    private static RemoteMpregClient client() {
+        return MpregClients.connect(RemoteOptions.to(Node.webSocket()).basic("ann", "ann-secret"));
+    }
+
+    private static String mpreg(int expectedExit, String line) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(output, true, UTF_8);
+        int exit =
+                Main.run(
+                        new Terminal(
+                                InputStream.nullInputStream(), stream, stream, ENVIRONMENT, false),
+                        (line + " --user=ann").split(" "));
+        assertThat(exit).as("%s: %s", line, output.toString(UTF_8)).isEqualTo(expectedExit);
+        return output.toString(UTF_8);
+    }
+
+    private static String execute(String... command) throws IOException, InterruptedException {
+        Path output = Files.createTempFile(Path.of("target"), "tool", ".log");
+        ProcessBuilder builder =
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        builder.environment().putAll(ENVIRONMENT);
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES) && process.exitValue() == 0)
+                    .as("%s", Files.readString(output))
+                    .isTrue();
+            return Files.readString(output);
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static Optional<String> onPath(String program) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(folder -> new File(folder, program))
+                .filter(File::canExecute)
+                .map(File::getPath)
+                .findFirst();
+    }
+}

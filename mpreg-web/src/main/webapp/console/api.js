@@ -1,0 +1,69 @@
+// Requests to the REST interface, and polling.
+import { useEffect, useState } from "./preact.js";
+
+const POLL_MS = 2000;
+const STALE_MS = 10_000;
+const base = location.origin + new URL("../api/v1/", import.meta.url).pathname;
+
+/** A template tag that percent-encodes the names in a path. */
+export const path = (parts, ...names) => String.raw(parts, ...names.map(encodeURIComponent));
+
+/** Appends the parameters that have a value. */
+export function withQuery(address, parameters = {}) {
+  const query = String(new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)));
+  return query ? `${address}?${query}` : address;
+}
+
+/** Resolves to the reply, with its `etag`. A body that is a string is sent as it is. */
+export async function request(method, address, body, headers) {
+  const response = await fetch(base + address, {
+    method,
+    headers: { ...(body && { "Content-Type": "application/json" }), ...headers },
+    body: typeof body === "object" ? JSON.stringify(body) : body,
+    cache: "no-store",
+    signal: AbortSignal.timeout(60_000),
+  }).catch(() => Promise.reject(new Error("The node does not answer.")));
+  const reply = await response.json().catch(() => null);
+  if (!response.ok || !reply) {
+    throw new Error(reply?.code ? `${reply.detail ?? reply.message} (${reply.code})` : `The server answered with HTTP ${response.status}.`);
+  }
+  return { ...reply, etag: response.headers.get("ETag") };
+}
+
+/** Reloads all resources on the page. */
+export const refresh = () => dispatchEvent(new Event("refresh"));
+
+/** Polls an address while the tab is visible; returns `{ data, error, stale }`. The last data outlive an error. */
+export function useResource(address, everyMs = POLL_MS) {
+  const [state, setState] = useState({});
+  useEffect(() => {
+    let latest = 0;
+    let next;
+    let ageing;
+    async function load() {
+      clearTimeout(next);
+      const own = ++latest;
+      const outcome = await request("GET", address).then(
+        (data) => ({ data }),
+        (error) => ({ error }),
+      );
+      if (own !== latest) return;
+      setState((old) => ({ ...(outcome.error && old.address === address && old), ...outcome, address }));
+      if (outcome.data) {
+        clearTimeout(ageing);
+        ageing = setTimeout(() => setState((old) => ({ ...old, stale: true })), STALE_MS);
+      }
+      if (!document.hidden) next = setTimeout(load, everyMs);
+    }
+    const listening = new AbortController();
+    for (const type of ["refresh", "visibilitychange"]) addEventListener(type, load, { signal: listening.signal });
+    load();
+    return () => {
+      latest++;
+      listening.abort();
+      clearTimeout(next);
+      clearTimeout(ageing);
+    };
+  }, [address, everyMs]);
+  return state;
+}

@@ -1,0 +1,71 @@
+// Tables, and lists that the server filters, sorts and pages.
+import { withQuery } from "../api.js";
+import { number } from "../format.js";
+import { html, useRef, useState } from "../preact.js";
+import { currentRoute, setQuery } from "../route.js";
+import { button, Resource } from "./parts.js";
+
+const TYPING_MS = 200;
+
+/* Columns. `show` gets the value of the field, and the row. */
+export const text = (title, field, show = (value) => value) => ({ title, field, show });
+export const prose = (...column) => ({ ...text(...column), style: "prose" });
+export const numeric = (title, field, show = number) => ({ title, field, show, style: "number" });
+export const derived = (title, show, style) => ({ title, show: (_, row) => show(row), style });
+export const actions = (show) => derived("", show, "actions");
+
+export function Table({ columns, rows, empty = "None", sort, onSort }) {
+  const heading = ({ title, field, style }) => {
+    const [first, second] = style === "number" ? [`-${field}`, field] : [field, `-${field}`];
+    const order = field && { [field]: "ascending", [`-${field}`]: "descending" }[sort];
+    return html`<th class=${style} aria-sort=${order}>${onSort && field ? button(title, () => onSort(sort === first ? second : first)) : title}</th>`;
+  };
+  const cells = (row) => columns.map(({ field, show, style }) => html`<td class=${style}>${show(row[field], row)}</td>`);
+  if (!rows.length) return html`<div class="panel padded note">${empty}</div>`;
+  return html`<div class="panel"><table>
+    <thead><tr>${columns.map(heading)}</tr></thead>
+    <tbody>${rows.map((row) => html`<tr>${cells(row)}</tr>`)}</tbody>
+  </table></div>`;
+}
+
+/**
+ * A list of the REST interface. The page's address keeps its filter and order. `filter` is the hint of the filter
+ * field, `ordered` says that the order is fixed, and an `optional` list is hidden while it is empty.
+ */
+export function List({ from, title, query, filter, limit = 25, ordered, optional, everyMs, children, ...table }) {
+  const id = from.split("/").at(-1);
+  const { [`${id}.filter`]: wanted, [`${id}.sort`]: sort } = currentRoute().query;
+  const parameters = { filter: wanted, sort, limit, ...query };
+  const firstPage = withQuery(from, parameters);
+  const [paging, setPaging] = useState({});
+  const cursors = paging[firstPage] ?? [];
+  const turn = (label, to) => button(label, () => setPaging({ [firstPage]: to }));
+  const typing = useRef();
+  const onInput = ({ target }) => {
+    clearTimeout(typing.current);
+    typing.current = setTimeout(() => target.isConnected && setQuery({ [`${id}.filter`]: target.value.trim() }), TYPING_MS);
+  };
+  const heading = title && html`<h2>${title}</h2>`;
+  const page = ({ items, cursor, total }) =>
+    (items.length > 0 || !optional) &&
+    html`${optional && heading}
+    <${Table} ...${table} empty=${wanted ? "Nothing matches the filter" : table.empty} rows=${items} sort=${sort}
+      onSort=${!ordered && ((by) => setQuery({ [`${id}.sort`]: by }))} />
+    ${
+      (cursor || cursors.length > 0) &&
+      html`<p class="bar">
+      ${cursors.length > 0 && turn("Previous", cursors.slice(0, -1))}${cursor && turn("Next", [...cursors, cursor])}
+      <span class="note">page ${cursors.length + 1}${!ordered && ` · ${number(total)} in all`}</span>
+    </p>`
+    }`;
+  return html`<section aria-label=${title ?? id}>
+    ${!optional && heading}
+    ${
+      (filter || children) &&
+      html`<div class="bar">
+      ${filter && html`<input type="search" aria-label="Filter ${id}" placeholder=${filter} defaultValue=${wanted} onInput=${onInput} />`}${children}
+    </div>`
+    }
+    <${Resource} from=${withQuery(from, { ...parameters, cursor: cursors.at(-1) })} everyMs=${everyMs}>${page}<//>
+  </section>`;
+}

@@ -1,0 +1,63 @@
+// Cache regions, their keys, and one entry with its last invalidation.
+import { path, request, useResource, withQuery } from "../api.js";
+import { bytes, count, duration, list, percent, time } from "../format.js";
+import { html, useState } from "../preact.js";
+import { href, setQuery } from "../route.js";
+import { action, choice, field } from "../ui/dialog.js";
+import { button, facts, link, onSubmit, Resource } from "../ui/parts.js";
+import { Payload } from "../ui/payload.js";
+import { derived, List, numeric, text } from "../ui/table.js";
+
+export const REGION_COLUMNS = [
+  text("Region", "region", (name) => link("cache", name)),
+  numeric("Entries", "entries"),
+  numeric("Memory", "bytes", bytes),
+  numeric("Hits", "hitRate", percent),
+  numeric("Reads /s", "requestsPerSecond"),
+  numeric("Evicted", "evictions"),
+  numeric("Invalidated", "invalidations"),
+  derived("Nodes", (row) => list(row.nodes)),
+];
+
+export const Cache = () => html`<h1>Cache</h1>
+  <${List} from="regions" filter="Part of a name, or a pattern" columns=${REGION_COLUMNS} empty="No regions" />`;
+
+function Entry({ address }) {
+  const [payload, setPayload] = useState(false);
+  const view = ({ lastInvalidation: last, ...entry }) => html`<div class="panel padded">
+    ${facts({
+      Key: entry.key,
+      State: `${entry.found ? "cached" : "not cached"} on ${entry.node}`,
+      Written: time(entry.createdAt),
+      Version: entry.version,
+      Hits: entry.hits,
+      Size: bytes(entry.bytes),
+      "Expires in": duration(entry.ttlLeftMs),
+      Cost: duration(entry.costMs),
+      Tags: list(entry.tags),
+      "Depends on": list(entry.dependsOn),
+      "Last invalidation": last && list([last.cause, time(last.at), last.node]),
+    })}
+    ${entry.payload ? html`<${Payload} payload=${entry.payload} />` : entry.found && button("Show value", () => setPayload(true))}
+  </div>`;
+  return html`<${Resource} from=${withQuery(address, { payload })}>${view}<//>`;
+}
+
+export function Region({ name, query: { key } }) {
+  const address = path`regions/${name}`;
+  const may = useResource(path`me?name=${name}`, 30_000).data?.may ?? [];
+  const invalidate = action("Invalidate", {
+    question: `Drops the matching entries of ${name} and those that depend on them.`,
+    fields: [choice("By", "by", ["key", "tag", "pattern"]), field("Value", "value", { required: true, defaultValue: key })],
+    run: async ({ by, value }) =>
+      `Invalidated ${count((await request("POST", `${address}/invalidate`, { [by]: value })).invalidated, "key")}.`,
+  });
+  return html`<h1>${name}</h1>
+    <form class="bar" onSubmit=${onSubmit(setQuery)}>
+      <input type="search" name="key" aria-label="Key" placeholder="Key" defaultValue=${key} /><button>Look up</button>
+      ${may.includes("cache-write") && invalidate}
+    </form>
+    <div>${key && html`<${Entry} key=${key} address=${address + path`/entries/${key}`} />`}</div>
+    <${List} title="Keys on this node" from="${address}/entries" filter="Key pattern" ordered
+      columns=${[derived("Key", (listed) => html`<a href=${href("cache", name, { key: listed })}>${listed}</a>`)]} />`;
+}

@@ -1,0 +1,84 @@
+// Functions, calls, and the graph of one call while it runs.
+import { path, request } from "../api.js";
+import { count, duration, list, number, time, words } from "../format.js";
+import { html } from "../preact.js";
+import { href } from "../route.js";
+import { confirmed } from "../ui/dialog.js";
+import { BOX, Graph } from "../ui/figures.js";
+import { code, idLink, Resource, state } from "../ui/parts.js";
+import { derived, List, numeric, prose, Table, text } from "../ui/table.js";
+
+export const FUNCTION_COLUMNS = [
+  text("Function", "function", code),
+  derived("Versions", (row) => list(row.versions)),
+  derived("Nodes", (row) => list(row.nodes) || "no provider"),
+  numeric("Running", "running"),
+  numeric("Calls", "calls"),
+  numeric("Calls /s", "callsPerSecond"),
+  numeric("Errors", "errors"),
+  numeric("p50", "p50Ms", duration),
+  numeric("p99", "p99Ms", duration),
+];
+const CALLS = [
+  text("Call", "id", (id) => idLink(id, "calls")),
+  text("State", "state", state),
+  derived("Functions", (row) => list(row.functions)),
+  text("Caller", "application"),
+  text("Started", "startedAt", time),
+  derived("Commands", (row) => `${row.done} of ${row.total}`, "number"),
+  numeric("Duration", "durationMs", duration),
+];
+const COMMANDS = [
+  text("Command", "name"),
+  text("State", "state", state),
+  derived("After", (row) => list([...row.dependsOn, ...row.awaits])),
+  text("Node", "node"),
+  numeric("Attempts", "attempts"),
+  numeric("Duration", "durationMs", duration),
+  prose("Step or error", "error", (error, row) => error ?? row.step),
+];
+
+function caption(command) {
+  if (command.state === "WAITING") return `waits for ${list([...command.awaits, ...command.dependsOn]) || "a provider"}`;
+  return `${words(command.state)} · ${command.state === "RUNNING" && command.percent ? `${number(command.percent)} %` : duration(command.durationMs)}`;
+}
+
+/* One column for each level, centred vertically. */
+function graph(commands) {
+  const boxes = new Map();
+  for (const [level, column] of Map.groupBy(commands, (command) => command.level)) {
+    column.forEach((command, row) => {
+      const centre = { x: level * (BOX.width + 60), y: (row - column.length / 2) * (BOX.height + 18) };
+      boxes.set(command.name, { ...centre, name: command.name, status: command.state, lines: [command.function, caption(command)] });
+    });
+  }
+  const edge = (from, to) => {
+    const [start, end] = [from.x + BOX.width / 2, to.x - BOX.width / 2];
+    return {
+      from,
+      to,
+      broken: from.status !== "SUCCEEDED",
+      shape: `M${start},${from.y} C${start + 40},${from.y} ${end - 40},${to.y} ${end},${to.y}`,
+    };
+  };
+  const edges = commands.flatMap(({ name, dependsOn }) =>
+    dependsOn.filter((other) => boxes.has(other)).map((other) => edge(boxes.get(other), boxes.get(name))),
+  );
+  return html`<${Graph} label="Commands and their dependencies" boxes=${[...boxes.values()]} edges=${edges} />`;
+}
+
+export const Calls = () => html`<h1>Calls</h1>
+  <${List} title="Running and recent" from="calls" query=${{ finished: true }} limit=${10} columns=${CALLS} />
+  <${List} title="Functions" from="functions" filter="Part of a name, or a pattern" columns=${FUNCTION_COLUMNS} />`;
+
+export function Call({ name }) {
+  const address = path`calls/${name}`;
+  const view = (call) => html`<p class="bar">
+      ${state(call.state)}<a href=${href("events", call.correlationId)}>Timeline</a>
+      ${call.state === "RUNNING" && call.may.includes("cancel") && confirmed("Cancel the call", `Cancels ${count(call.total - call.done, "unfinished command")}.`, () => request("DELETE", address))}
+      <span class="note">${call.application} on ${call.node} · ${time(call.startedAt)} · ${duration(call.durationMs)}</span>
+    </p>
+    ${graph(call.commands)}
+    <h2>Commands</h2><${Table} columns=${COMMANDS} rows=${call.commands} />`;
+  return html`<h1>Call ${code(name)}</h1><${Resource} from=${address} everyMs=${500}>${view}<//>`;
+}

@@ -1,0 +1,64 @@
+// Connections, their breakers, and undecided transactions.
+import { path, request } from "../api.js";
+import { count, list, percent, time } from "../format.js";
+import { html } from "../preact.js";
+import { confirmed } from "../ui/dialog.js";
+import { code, state } from "../ui/parts.js";
+import { actions, derived, List, numeric, prose, text } from "../ui/table.js";
+
+export function breakerAction(me, breaker, current) {
+  const [verb, effect] = current === "CLOSED" ? ["Open", "refused until the breaker is reset"] : ["Reset", "allowed again"];
+  return (
+    me.may.includes("transport.breaker") &&
+    confirmed(`${verb} breaker`, `The traffic of ${breaker} will be ${effect}.`, () =>
+      request("POST", path`breakers/${breaker}/${verb.toLowerCase()}`),
+    )
+  );
+}
+
+function decisions({ transaction, count: operations, targets }) {
+  const decide = (label, verb, effect) =>
+    confirmed(
+      label,
+      `${effect} ${count(operations, "operation")} on ${list(targets)}.`,
+      () => request("POST", path`transactions/${transaction}/${verb}`),
+      verb,
+    );
+  return [decide("Commit", "commit", "Carries out"), decide("Roll back", "rollback", "Discards")];
+}
+
+export function Clients({ me }) {
+  const transactions = [
+    text("Transaction", "transaction", code),
+    text("Application", "application"),
+    text("Prepared", "preparedAt", time),
+    prose("Reason", "reason"),
+    actions((row) => me.may.includes("session.end") && decisions(row)),
+  ];
+  const sessions = [
+    text("Client", "client"),
+    text("Name", "name"),
+    text("User", "user"),
+    derived("Roles", (row) => list(row.roles)),
+    text("Node", "node"),
+    text("Since", "openedAt", time),
+    actions(
+      (row) =>
+        me.may.includes("session.end") &&
+        confirmed("Disconnect", `Closes the connection of ${row.name || row.client}.`, () =>
+          request("DELETE", path`sessions/${row.session}`),
+        ),
+    ),
+  ];
+  const breakers = [
+    text("Breaker", "breaker", code),
+    text("Client", "client"),
+    text("State", "state", state),
+    numeric("Success", "successRate", percent),
+    actions((row) => breakerAction(me, row.breaker, row.state)),
+  ];
+  return html`<h1>Clients</h1>
+    <${List} title="Undecided transactions" from="transactions" optional columns=${transactions} />
+    <${List} title="Connections" from="sessions" filter="Part of an address, name or user" columns=${sessions} />
+    <${List} title="Circuit breakers" from="breakers" optional limit=${10} columns=${breakers} />`;
+}

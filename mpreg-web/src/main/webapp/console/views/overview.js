@@ -1,0 +1,55 @@
+// The first page: problems, then rates and nodes.
+import { useResource } from "../api.js";
+import { bytes, count, duration, number, percent, time, words } from "../format.js";
+import { html } from "../preact.js";
+import { href } from "../route.js";
+import { Card } from "../ui/figures.js";
+import { Notice, Resource, tone } from "../ui/parts.js";
+import { Nodes } from "./cluster.js";
+
+const SHOWN = 20;
+
+function remedy({ alert, subject }) {
+  if (/queue|dead/.test(alert)) return href("queues", subject);
+  if (/drop|slow/.test(alert)) return href("topics");
+  if (/transaction/.test(alert)) return href("clients");
+  if (/latency|error/.test(alert)) return href("events", "", { system: subject, failed: /error/.test(alert) });
+  return href("cluster");
+}
+
+function Problems() {
+  const { data, error, stale } = useResource(`alerts?sort=severity&limit=${SHOWN}`);
+  const health = useResource("health").data;
+  if (error || stale) return html`<h1>State unknown</h1>`;
+  if (!data || !health) return html`<h1 aria-busy="true">Loading…</h1>`;
+  const reasons = health.status === "HEALTHY" || data.total ? [] : health.reasons;
+  const total = data.total + reasons.length;
+  return html`<h1>${total ? count(total, "problem") : "All healthy"}</h1>
+    ${data.items.map(
+      (alert) => html`<${Notice} level=${tone(alert.severity)}>
+      <a href=${remedy(alert)}>${alert.message.replace(/ \(since \S+\)$/, "")}</a><br />
+      <small>${words(alert.severity)} · ${alert.node} · since ${time(alert.since)}</small>
+    <//>`,
+    )}
+    ${reasons.map((reason) => html`<${Notice} level=${tone(health.status)}><a href=${href("cluster")}>${reason}</a><//>`)}
+    ${data.total > SHOWN && html`<p class="note">and ${number(data.total - SHOWN)} more</p>`}`;
+}
+
+const title = (name) => html`<a href=${href(name.toLowerCase())}>${name}</a>`;
+
+const systems = ({ totals, rates, curves: { series } }) => html`<div class="cards">
+  <${Card} title=${title("Topics")} value=${number(rates.published)} unit="/s published" series=${series.published ?? []}>
+    ${number(rates.delivered)}/s delivered · ${count(totals.subscriptions, "subscription")}
+  <//>
+  <${Card} title=${title("Queues")} value=${number(rates.acknowledged)} unit="/s acknowledged" series=${series.acknowledged ?? []}>
+    ${number(totals.ready)} ready · ${number(totals.dead)} dead · oldest ${duration(totals.oldestMs)}
+  <//>
+  <${Card} title=${title("Calls")} value=${number(rates.calls)} unit="/s" series=${series.calls ?? []}>
+    p99 ${duration(totals.callP99Ms)} · ${number(rates.failedCalls)}/s failed
+  <//>
+  <${Card} title=${title("Cache")} value=${percent(rates.hits / (rates.hits + rates.misses))} unit="hits" series=${series.hits ?? []}>
+    ${bytes(totals.cacheBytes)} in ${count(totals.regions, "region")}
+  <//>
+</div>`;
+
+export const Overview = () => html`<${Problems} /><${Resource} from="overview">${systems}<//><${Nodes} />`;

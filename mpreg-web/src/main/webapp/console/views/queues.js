@@ -1,0 +1,27 @@
+// The list of queues.
+import { duration, list, number } from "../format.js";
+import { html } from "../preact.js";
+import { setQuery } from "../route.js";
+import { curve } from "../ui/figures.js";
+import { link } from "../ui/parts.js";
+import { derived, List, numeric, text } from "../ui/table.js";
+
+export const QUEUE_COLUMNS = [
+  text("Queue", "queue", (name, { paused }) => html`${link("queues", name)} ${paused && html`<small>paused</small>`}`),
+  numeric("Ready", "ready"),
+  numeric("Unacked", "unacknowledged"),
+  numeric("Delayed", "delayed"),
+  numeric("Dead", "dead", (dead) => (dead ? html`<b class="bad">${number(dead)}</b>` : 0)),
+  numeric("In /s", "sentPerSecond"),
+  numeric("Acked /s", "acknowledgedPerSecond"),
+  numeric("Oldest", "oldestMs", (age) => age > 0 && duration(age)),
+  text("Consumers", "consumers", (consumers, row) =>
+    consumers ? `${consumers} · ${list(row.applications)}` : html`<span class="warn">none</span>`,
+  ),
+];
+
+export const Queues = ({ query }) => html`<h1>Queues</h1>
+  <${List} from="queues" limit=${50} query=${{ dead: query.dead, curves: true }} filter="Part of a name, or a pattern: orders.*"
+    columns=${[...QUEUE_COLUMNS, derived("Ready, 15 min", (row) => curve(row.curve))]} empty="No queues">
+    <label><input type="checkbox" checked=${!!query.dead} onChange=${({ target }) => setQuery({ dead: target.checked })} /> only with dead letters</label>
+  <//>`;

@@ -1,0 +1,199 @@
+// Uses the console of a secured node in headless Chromium, and saves each page at two widths. ToolsIT runs it.
+import assert from "node:assert/strict";
+import { after, afterEach, test } from "node:test";
+import { chromium } from "playwright-core";
+
+const [executablePath, origin, pictures, viewerAuthorization] = process.argv.slice(2);
+const MARKUP = "<img src=x onerror=alert(1)>";
+const WIDE = { width: 1240, height: 800 };
+const browser = await chromium.launch({ executablePath, args: ["--disable-gpu", "--disable-quic"] });
+const faults = [];
+
+async function open(credentials, address = "") {
+  const opened = await browser.newPage({ viewport: WIDE, ...credentials });
+  opened.on("pageerror", (error) => faults.push(error.stack));
+  opened.on("console", (line) => /Content Security Policy/.test(line.text()) && faults.push(line.text()));
+  opened.on("request", (request) => request.url().startsWith(origin) || faults.push(`external request: ${request.url()}`));
+  await opened.goto(`${origin}/mpreg/#/${address}`);
+  return opened;
+}
+
+const page = await open({ httpCredentials: { username: "ann", password: "ann-secret" } });
+const dialog = page.getByRole("dialog");
+const visit = (address) => page.goto(`${origin}/mpreg/#/${address}`);
+const see = (text, within = page) => within.getByText(text).filter({ visible: true }).first().waitFor();
+const press = (name, within = page) => within.getByRole("button", { name, exact: true }).first().click();
+const row = (text) => page.getByRole("row").filter({ hasText: text });
+
+/* Runs in the page: a small shop with dead letters, a graph that keeps running, and a cache. */
+async function fillNode(markup) {
+  const { connect, ticket } = await import("/mpreg/mpreg.js");
+  const shop = await connect(undefined, { ticket, client: "shop", timeoutMs: 300_000 });
+  for (const queue of ["invoices", "mail", "review"]) await shop.createQueue(queue);
+  await shop.request("queue.bind", { queue: "invoices", patterns: ["orders.*.placed"] });
+  await shop.subscribe(["orders.#"], ({ payload }) => shop.cache("orders").put(`order/${payload.order}`, payload, { tags: ["orders"] }));
+  const consumer = await shop.consume("invoices", (delivery) =>
+    delivery.nack({ action: "DEAD_LETTER", reason: delivery.payload.order < 3 ? "no VAT number" : markup }),
+  );
+  for (let order = 0; order < 5; order++) {
+    await shop.publish("orders.eu.placed", { order, note: markup }, { guarantee: "AT_LEAST_ONCE", correlationId: `order-${order}` });
+  }
+  while ((await (await fetch("api/v1/queues/invoices")).json()).dead < 5) await shop.request("ping");
+  await consumer.close();
+  await shop.consume("review", () => {});
+  await Promise.all(Array.from({ length: 12 }, (_, index) => shop.send("mail", index)));
+  await shop.register("prices.total", () => 119);
+  await shop.register("stock.reserve", ({ progress }) => new Promise(() => progress(40, markup)));
+  const commands = [
+    { name: "total", function: "prices.total" },
+    { name: "stock", function: "stock.reserve", timeoutMs: 300_000 },
+    { name: "invoice", function: "prices.total", args: [{ $ref: "total" }, { $ref: "stock" }] },
+  ];
+  shop.call(commands, { requestId: "checkout-1", timeoutMs: 300_000 }).catch(() => {});
+}
+await page.evaluate(fillNode, MARKUP);
+
+after(() => browser.close());
+afterEach(async () => {
+  assert.deepEqual(faults.splice(0), []);
+  assert.equal(await page.locator("img").count(), 0, "what users sent became markup");
+});
+
+for (const [name, address, expected] of [
+  ["queues", "queues", "invoices"],
+  ["queue", "queues/invoices", MARKUP],
+  ["topics", "topics/orders.eu.placed", "orders.*.placed"],
+  ["calls", "calls", "checkout-1"],
+  ["call", "calls/checkout-1", "running · 40 %"],
+  ["cache", "cache", "orders"],
+  ["entry", "cache/orders?key=order%2F1", "cached on web1"],
+  ["cluster", "cluster", "this one"],
+  ["configuration", "cluster/web1?configuration.filter=mpreg.node", "mpreg.node.id"],
+  ["clients", "clients", "shop"],
+  ["events", "events?topic=orders.%23", "message.published"],
+  ["timeline", "events/order-1", "queue.dead_lettered"],
+  ["overview", "overview", "/s published"],
+]) {
+  test(`the page ${name} fits a phone in the dark and a desktop in the light`, async () => {
+    await visit(address);
+    await see(expected);
+    await page.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
+    assert.deepEqual(await page.getByText(/MPREG-\d|undefined|NaN|\[object/).allTextContents(), []);
+    for (const [width, colorScheme] of [
+      [390, "dark"],
+      [WIDE.width, "light"],
+    ]) {
+      await page.setViewportSize({ ...WIDE, width });
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: `${pictures}/${name}-${width}.png`, fullPage: true, caret: "initial" });
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    }
+  });
+}
+
+test("the keyboard reaches pages and the search, and the filter is in the address", async () => {
+  await page.keyboard.type("gq");
+  await see("invoices", row("invoices"));
+  await page.getByLabel("Filter queues").fill("mai");
+  await row("invoices").waitFor({ state: "detached" });
+  assert.match(page.url(), /filter=mai$/);
+  await page.getByLabel("Filter queues").blur();
+  await page.keyboard.type("/stock\n");
+  await see("stock.reserve");
+});
+
+test("browsers keep no script beyond an upgrade", async () => {
+  for (const file of ["console/main.js", "mpreg.js"]) {
+    assert.equal(await page.evaluate(async (url) => (await fetch(url)).headers.get("Cache-Control"), file), "no-store");
+  }
+});
+
+test("a viewer sees figures and no actions", async () => {
+  const viewer = await open({ extraHTTPHeaders: { Authorization: viewerAuthorization } }, "queues/invoices");
+  await see("5 dead letters", viewer);
+  await viewer.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
+  assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
+  await viewer.close();
+});
+
+test("dead letters are read, redriven and moved by cause", async () => {
+  await visit("queues/invoices");
+  await press("Show", row("no VAT number"));
+  await press("Payload");
+  await see(MARKUP, dialog);
+  await press("Hex");
+  await see("7b 22 6f", dialog);
+  await press("Close");
+  await press("Redrive…", row("no VAT number"));
+  await see("Returns 3 dead letters of invoices");
+  await press("Redrive");
+  await see("3 of 3: done");
+  await press("Close");
+  await row("no VAT number").waitFor({ state: "detached" });
+  await see("3 ready");
+  await press("Move…", row(MARKUP));
+  await page.getByLabel("Target queue").fill("review");
+  await see("Moves 2 dead letters of invoices to review");
+  await page.getByLabel("Messages per second").fill("1");
+  await press("Move");
+  await see("2 of 2: done");
+  await press("Close");
+});
+
+test("a queue is paged, configured, and purged only with its name", async () => {
+  await visit("queues/mail");
+  await press("Next");
+  await see("page 2");
+  await press("Configure…");
+  await page.getByLabel("maxDepth").fill("4321");
+  await press("Configure");
+  await see("4321");
+  await press("Purge…");
+  await press("Purge");
+  await see("Type mail to confirm.", dialog.getByRole("status"));
+  await see("12 ready");
+  await dialog.getByRole("textbox").fill("mail");
+  await press("Purge");
+  await see("0 ready");
+});
+
+test("a published message appears live", async () => {
+  await visit("topics/news.today?live=true");
+  await see("connected · 0 messages");
+  await press("Publish…");
+  await dialog.getByLabel("Payload").fill(MARKUP);
+  await press("Publish");
+  await see("The payload is not JSON");
+  await dialog.getByLabel("Format").selectOption("Text");
+  await press("Publish");
+  await see("to 1 receiver");
+  await press("Close");
+  await press("Payload");
+  await see(MARKUP, dialog);
+  await press("Close");
+});
+
+test("an entry is invalidated, a call cancelled, a consumer disconnected", async () => {
+  await visit("cache/orders?key=order%2F1");
+  await press("Invalidate…");
+  await press("Invalidate");
+  await see("Last invalidation");
+  await visit("calls/checkout-1");
+  await press("Cancel the call…");
+  await press("Cancel the call");
+  await see(/^cancelled$/);
+  await visit("queues/review");
+  await press("Disconnect…");
+  await press("Disconnect");
+  await see("2 ready");
+});
+
+test("without an answer the last figures stay, in grey", async () => {
+  await page.clock.install();
+  await visit("overview");
+  await see("/s published");
+  await page.route("**/api/**", (route) => route.abort());
+  await page.clock.fastForward(11_000);
+  await see("State unknown");
+  await see("/s published", page.locator(".stale"));
+});
