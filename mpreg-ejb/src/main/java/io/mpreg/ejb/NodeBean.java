@@ -211,9 +211,6 @@ public class NodeBean {
     private void admitMembers(Fabric to, LocalNode of) {
         to.counters().register((name, count) -> of.monitor().gauge(name, count::getAsLong));
         members.open(to);
-        LOG.log(
-                Level.INFO,
-                "the cluster shares topics and calls; queues and caches are per node, whatever the mode of a region");
     }
 
     private void federate(NodeConfiguration configuration, LocalNode of, ServerPlatform on) {

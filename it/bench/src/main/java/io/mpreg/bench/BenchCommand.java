@@ -21,6 +21,7 @@ import io.mpreg.bench.queue.LatencyWorkload;
 import io.mpreg.bench.queue.OverloadWorkload;
 import io.mpreg.bench.queue.QueueWorkload;
 import io.mpreg.bench.queue.ReplicatedQueueWorkload;
+import io.mpreg.bench.queue.RoutedWorkload;
 import io.mpreg.bench.redeploy.RedeployWorkload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.restart.RestartWorkload;
@@ -91,6 +92,7 @@ public final class BenchCommand {
         workloads.put("replicated-queue", new ReplicatedQueueWorkload(root));
         workloads.put("replicated-kill", new ReplicatedKillWorkload(root));
         workloads.put("queue-latency", new LatencyWorkload(root));
+        workloads.put("queue-routed", new RoutedWorkload(root));
         workloads.put("queue-depth", new DepthWorkload(root));
         workloads.put("overload", new OverloadWorkload(root));
         workloads.put("kill", new KillWorkload(root));

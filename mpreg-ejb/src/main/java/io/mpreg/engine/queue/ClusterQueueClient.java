@@ -200,6 +200,7 @@ final class ClusterQueueClient extends LocalQueues {
             return super.attach(spec, id, type, listener);
         }
         QueueArguments.check(spec.queue());
+        cluster.sends.awaitCreation(spec.queue());
         RoamingConsumer consumer =
                 cluster.consumers.start(
                         new ConsumerRequest(
@@ -220,6 +221,7 @@ final class ClusterQueueClient extends LocalQueues {
     }
 
     private <A, R> R run(OwnerOperation<A, R> operation, String queue, A argument) {
+        cluster.sends.awaitCreation(queue);
         return cluster.context.await(begin(operation, queue, argument));
     }
 

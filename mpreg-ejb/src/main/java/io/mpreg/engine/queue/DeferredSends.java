@@ -164,6 +164,8 @@ public final class DeferredSends {
             return reservation;
         }
         try {
+            Optional.ofNullable(engine.cluster())
+                    .ifPresent(cluster -> cluster.sends.parking().checkRoom(queue));
             return reservation.take(destination, reservation.content.size(), false);
         } finally {
             destination.unpin();

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.directory.QueueHost;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -30,7 +29,7 @@ record EngineHost(QueueEngine engine, OwnQueues queues) implements QueueHost {
 
     @Override
     public void create(String name, @Nullable Permissions sender) {
-        engine.createHere(name, engine.settings(QueueSpec.named(name), sender), sender);
+        engine.createHere(name, engine.settings(engine.implicit(name), sender), sender);
     }
 
     @Override

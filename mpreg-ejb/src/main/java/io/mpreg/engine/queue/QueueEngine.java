@@ -261,7 +261,7 @@ public final class QueueEngine implements AutoCloseable {
             return;
         }
         if (shared.settings.autoCreate()) {
-            create(QueueSpec.named(name), by);
+            create(implicit(name), by);
             return;
         }
         awaitDirectory();
@@ -284,7 +284,7 @@ public final class QueueEngine implements AutoCloseable {
                                 shared,
                                 new EngineHost(this, queues),
                                 gate,
-                                shared.memory.account("queue forwarding")),
+                                shared.memory.account("queue.cluster")),
                         (caller, operation, queue, argument) ->
                                 OwnerOperation.named(operation)
                                         .answer(
@@ -346,7 +346,7 @@ public final class QueueEngine implements AutoCloseable {
         }
         LiveQueue queue = find(name);
         if (queue == null && options.creates()) {
-            create(QueueSpec.named(name), options.sender());
+            create(implicit(name), options.sender());
             return send(name, send, SendOptions.PLAIN, drive);
         }
         return send.writeTo(queue == null ? get(name) : queue, SendOrigin.HERE, drive);
@@ -385,6 +385,15 @@ public final class QueueEngine implements AutoCloseable {
         return members == null
                 ? createHere(name, settings, by)
                 : members.creation.create(name, () -> createHere(name, settings, by));
+    }
+
+    /** Returns the specification of a queue that a send creates. */
+    QueueSpec implicit(String name) {
+        QueueSettings preset = shared.settings.queue();
+        return QueueSpec.builder(name)
+                .type(preset.type())
+                .singleActive(preset.singleActive())
+                .build();
     }
 
     /** Returns the settings of a new queue. Its maker is null if it is the node. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
@@ -16,6 +17,7 @@ import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
@@ -287,5 +289,25 @@ class CommitOnBothClientsTest {
                 CompletableFuture.failedFuture(MpregRequestException.field("op", "it is unknown"));
         assertThatThrownBy(() -> ClientFailures.awaitNewOperation("transaction.prepare", reply))
                 .hasMessageContaining("upgrade the node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBindingsGuaranteeAppliesUnlessTheSenderHasOne(boolean bridged) {
+        QueueClient queues = client(bridged).queues();
+        queues.create(QueueSpec.named("q"));
+        queues.bind(QueueBinding.of("q", "t").guarantee(Guarantee.FIRE_AND_FORGET));
+        QueueMessage kept = QueueMessage.of(2).guarantee(Guarantee.AT_LEAST_ONCE);
+        assertThat(queues.sendVia("t", 1).routingTime()).isPositive();
+        queues.sendVia("t", kept, SendStrategy.FANOUT_ALL);
+        client(bridged)
+                .transactions()
+                .deliver(
+                        Stream.of(QueueMessage.of(1), kept)
+                                .map(one -> deferred.sendVia("t", one, SendStrategy.FANOUT_ALL))
+                                .toList());
+        assertThat(queues.browse("q", 9))
+                .hasSize(2)
+                .allMatch(one -> one.payload().equals(Codecs.plain().encode(2)));
     }
 }

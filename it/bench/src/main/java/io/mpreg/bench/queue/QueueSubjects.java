@@ -2,6 +2,7 @@ package io.mpreg.bench.queue;
 
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.report.Lines;
@@ -73,6 +74,19 @@ final class QueueSubjects implements AutoCloseable {
                                 node.queues("receiver"),
                                 bytes,
                                 acknowledged));
+    }
+
+    /** A node in this process, with a contender for each strategy. */
+    void routing(RoutedWorkload.Routing brokers) {
+        EngineNode node = new EngineNode(folder.resolve("node"));
+        open.push(node);
+        for (SendStrategy strategy : SendStrategy.values()) {
+            add(
+                    QueueSubject.MPREG,
+                    strategy.name(),
+                    FORCED,
+                    n -> brokers.open(node.queues("routing"), strategy, n));
+        }
     }
 
     /** A node on a server. */

@@ -93,34 +93,6 @@ public final class AtomicSends {
         return refs[messages.size()];
     }
 
-    /**
-     * Sends messages to a replicated queue in one log entry, even beyond its capacity. It may block
-     * for a concurrent duplicate.
-     */
-    public CompletableFuture<Void> sendTogether(LiveQueue queue, List<StoredMessage> messages) {
-        List<Claimed> claimed = new ArrayList<>(messages.size());
-        claimAll(
-                messages.stream().map(message -> new Member(queue, message, null)).toList(),
-                claimed);
-        List<PendingSend> sends = new ArrayList<>();
-        for (Claimed one : claimed) {
-            if (one.send != null) {
-                queue.writer().forceCapacity(one.send.size);
-                sends.add(one.send);
-            } else if (one.member.isUrgent()) {
-                sendUrgent(queue, one.member.message);
-            }
-        }
-        queue.shared()
-                .store
-                .putTogether(
-                        sends.stream().map(send -> send.message).toList(),
-                        queue.settings().durability(),
-                        sends);
-        return CompletableFuture.allOf(
-                sends.stream().map(send -> send.outcome).toArray(CompletableFuture<?>[]::new));
-    }
-
     private void claimAll(List<Member> members, List<Claimed> into) {
         Set<Deduplication.FirstSend> own = new HashSet<>();
         try {

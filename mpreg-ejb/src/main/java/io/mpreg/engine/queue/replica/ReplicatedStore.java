@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 final class ReplicatedStore implements QueueStore {
     private static final long MAX_PENDING_BYTES = 64 << 20;
     private static final long RETRY_AFTER_MS = 100;
-    private static final int PUT_COMMAND_BYTES = 16;
 
     private final QueueContext shared;
     private final ConsensusGroups groups;
@@ -159,33 +158,6 @@ final class ReplicatedStore implements QueueStore {
         synchronized (this) {
             admit(attachment.size(), message.origin().repeat());
             batch(false).put(message, origin(message), attachment, progress);
-        }
-    }
-
-    @Override
-    public void putTogether(
-            List<StoredMessage> messages, Durability level, List<? extends Progress> progress) {
-        try {
-            checkSize(
-                    "the list of the transaction's messages",
-                    (long) messages.size() * PUT_COMMAND_BYTES,
-                    Math.min(commandBytes, Attachment.MAX_PER_ENTRY * PUT_COMMAND_BYTES));
-            List<Attachment> attachments = messages.stream().map(this::attachment).toList();
-            long bytes = attachments.stream().mapToLong(Attachment::size).sum();
-            checkSize("the transaction", bytes, MAX_PENDING_BYTES);
-            synchronized (this) {
-                admit(bytes, false);
-                CommandBatch batch = batch(messages.size() > Attachment.MAX_PER_ENTRY / 2);
-                for (int i = 0; i < messages.size(); i++) {
-                    batch.put(
-                            messages.get(i),
-                            origin(messages.get(i)),
-                            attachments.get(i),
-                            progress.get(i));
-                }
-            }
-        } catch (MpregException e) {
-            progress.forEach(one -> one.failed(e));
         }
     }
 

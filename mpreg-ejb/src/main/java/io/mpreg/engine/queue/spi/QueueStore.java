@@ -174,21 +174,6 @@ public interface QueueStore extends AutoCloseable {
         return List.of();
     }
 
-    /**
-     * Stores messages so that all of them survive or none, without waiting. Only a replicated store
-     * needs to be atomic here.
-     */
-    default void putTogether(
-            List<StoredMessage> messages, Durability level, List<? extends Progress> progress) {
-        for (int i = 0; i < messages.size(); i++) {
-            try {
-                put(messages.get(i), level, progress.get(i));
-            } catch (MpregException e) {
-                progress.get(i).failed(e);
-            }
-        }
-    }
-
     /** Performs pending writes on the caller's thread if that is faster than waiting. */
     void drive();
 

@@ -114,6 +114,12 @@ class AbsentOwnerTest {
         assertThat(lab.waiting("a", "q")).isEmpty();
         transactions.commit(id);
         assertThat(lab.waiting("a", "q")).containsExactly(0, 1);
+        fails(
+                ErrorCode.LIMIT_REACHED,
+                () ->
+                        transactions.prepare(
+                                deferred.nextId(),
+                                List.of(deferred.send("q", QueueMessage.of(9)))));
         lab.kill("a");
         assertThat(transactions.deliver(List.of(deferred.send("q", QueueMessage.of(4))))).isEmpty();
         lab.start("a");

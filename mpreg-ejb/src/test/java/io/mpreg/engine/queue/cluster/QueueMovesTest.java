@@ -217,4 +217,28 @@ class QueueMovesTest {
         assertThat(lab.waiting("d", "q")).containsExactly(0, 1, 2);
         assertThat(lab.disk("d").size()).isZero();
     }
+
+    @Test
+    void afterAFullStopTheNodesKnowWhichOneHasTheQueue() {
+        lab.create("a", "q");
+        lab.send("a", "q", 0, 3);
+        for (String id : OwnerLab.IDS) {
+            lab.nodes.stop(id);
+            lab.pass(100);
+        }
+        lab.start("a");
+        lab.start("b");
+        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.at("a").send("q", 9)).details())
+                .containsEntry("node", "c");
+        lab.start("c");
+        assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void aSuccessorThatStopsTooIsPassedOver() {
+        lab.create("a", "q");
+        lab.nodes.node("b").queues().handOver();
+        lab.nodes.stop("a");
+        assertThat(lab.owner("b", "q")).isEqualTo("c");
+    }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LocalConsumer;
@@ -119,7 +120,10 @@ public final class ForwardedDelivery implements Delivery<Object> {
                                     + LocalConsumer.reason(e)));
             return;
         }
-        Object before = Correlation.enter(QueueEvents.correlation(content, messageId));
+        Object before =
+                Correlation.enter(
+                        TraceScope.ofMessage(
+                                QueueEvents.correlation(content, messageId), headers()));
         try {
             request.listener().onDelivery(this);
             if (request.spec().autoAck() && settle()) {

@@ -215,7 +215,12 @@ public final class QueueDirectory {
         change(
                 claim.definition().name(),
                 entry -> {
-                    if (entry.last == null && cluster.member(claim.node()).isEmpty()) {
+                    // A node that is back may have passed the queue on.
+                    boolean outdated =
+                            entry.last == null
+                                    || (entry.awaySince != Deadlines.NEVER
+                                            && cluster.member(entry.last.node()).isPresent());
+                    if (outdated && cluster.member(claim.node()).isEmpty()) {
                         entry.last = claim;
                         entry.awaySince = context.now();
                     }

@@ -28,6 +28,9 @@ public final class QueueHosts {
     /** The other hosts, each with whether it is leaving. */
     private final Map<Member, Boolean> others = new ConcurrentHashMap<>();
 
+    /** The members whose catalogs have begun to arrive, each with whether it is complete. */
+    private final Map<Member, Boolean> catalogs = new ConcurrentHashMap<>();
+
     private volatile long settledBy;
     private volatile boolean hadPeers;
     private volatile boolean leaving;
@@ -52,13 +55,19 @@ public final class QueueHosts {
                         (member, key, value) -> {
                             if (value == null) {
                                 others.remove(member);
-                            } else if (others.put(member, value[0] != 0) == null) {
-                                context.execute(
-                                        () -> {
-                                            if (hasCatalog(member)) {
-                                                arrived.accept(member);
-                                            }
-                                        });
+                            } else {
+                                others.put(member, value[0] != 0);
+                            }
+                        });
+        // Members of every release have entries of this kind.
+        cluster.catalog()
+                .watch(
+                        "node",
+                        (member, key, value) -> {
+                            if (value == null) {
+                                catalogs.remove(member);
+                            } else if (catalogs.putIfAbsent(member, false) == null) {
+                                context.execute(() -> admit(member, arrived));
                             }
                         });
     }
@@ -68,8 +77,17 @@ public final class QueueHosts {
     }
 
     /* Reading the catalog waits for the watchers of a snapshot. */
+    private void admit(Member member, Consumer<Member> arrived) {
+        if (!cluster.describe(member).version().isEmpty()) {
+            if (others.containsKey(member)) {
+                arrived.accept(member);
+            }
+            catalogs.replace(member, true);
+        }
+    }
+
     private boolean hasCatalog(Member member) {
-        return context.isSelf(member) || !cluster.describe(member).version().isEmpty();
+        return context.isSelf(member) || catalogs.getOrDefault(member, false);
     }
 
     /** Returns whether a name that this node does not know may count as free. */

@@ -73,9 +73,18 @@ final class QueueArrivals {
         LiveQueue queue =
                 batch.handOver() ? adopt(from, batch.definition()) : directory.served(name);
         if (queue == null || !queue.pin()) {
-            throw MpregException.of(
-                    ErrorCode.UNAVAILABLE,
-                    "node '" + context.cluster().self().node() + "' does not take the queue now");
+            // The sender learns first that this node is leaving, and then chooses another.
+            return context.cluster()
+                    .catalog()
+                    .propagated()
+                    .thenRun(
+                            () -> {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "node '"
+                                                + context.cluster().self().node()
+                                                + "' does not take the queue now");
+                            });
         }
         return queue.unpinAfter(
                         () ->

@@ -123,7 +123,7 @@ public final class QueueMoves {
                 consider(queue);
             }
         }
-        if (due.isEmpty() && moving.get() == 0) {
+        if (moving.get() == 0 && due.isEmpty()) {
             handOver.complete(true);
         }
     }
@@ -177,7 +177,13 @@ public final class QueueMoves {
                                         name,
                                         LogText.of(to.node()),
                                         LogText.of(OwnerFrames.typed(failure).getMessage()));
-                                context.schedule(AFTER_FAILURE, again);
+                                if (merge || directory.hosts().successors().contains(to)) {
+                                    context.schedule(AFTER_FAILURE, again);
+                                } else {
+                                    // The successor is stopping too, or is lost.
+                                    again.run();
+                                    due.add(name);
+                                }
                             }
                             moving.decrementAndGet();
                             loop.wake();

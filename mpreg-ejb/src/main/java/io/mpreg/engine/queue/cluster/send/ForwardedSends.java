@@ -115,6 +115,14 @@ public final class ForwardedSends {
         openBytes.force(bytes);
     }
 
+    /** Waits for a queue that an earlier send is about to create. */
+    public void awaitCreation(String queue) {
+        context.await(
+                context.until(
+                        () -> directory.names().contains(queue) || !lines.containsKey(queue),
+                        context.settings().ownerWait()));
+    }
+
     public Parking parking() {
         return parking;
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards the messages of one parking queue in order, one run at a time. A message leaves the
@@ -54,7 +55,9 @@ final class ParkedMessages {
 
     private final ConcurrentLinkedQueue<Flush> flushes = new ConcurrentLinkedQueue<>();
     private volatile long usedAt;
-    private volatile boolean stalled;
+
+    /** The refusal of the oldest message; null if it was not refused. */
+    private volatile @Nullable MpregException stalledBy;
 
     private CompletableFuture<?> work = CompletableFuture.completedFuture(true);
 
@@ -120,10 +123,17 @@ final class ParkedMessages {
     }
 
     boolean isAlmostThrough() {
-        return !stalled
+        return stalledBy == null
                 && parking.directory.locate(target).owner() != null
                 && lastParked.get() - forwarded.get()
                         <= (long) SendLine.MAX_RUNS * SendRun.MAX_ITEMS;
+    }
+
+    void checkRoom() {
+        MpregException refusal = stalledBy;
+        if (refusal != null && parking.directory.locate(target).owner() != null) {
+            throw refusal;
+        }
     }
 
     boolean isUnused() {
@@ -136,11 +146,10 @@ final class ParkedMessages {
         boolean creates =
                 location.state() == QueueLocation.State.ABSENT
                         && target.equals(QueueEngineSettings.UNROUTABLE);
-        boolean hopeless =
-                stalled
-                        || (owner == null
-                                && !creates
-                                && location.state() != QueueLocation.State.ELECTING);
+        boolean electing =
+                location.state() == QueueLocation.State.ELECTING
+                        && parking.directory.hosts().isSettled();
+        boolean hopeless = stalledBy != null || (owner == null && !creates && !electing);
         flushes.removeIf(
                 flush ->
                         (hopeless || flush.position <= forwarded.get())
@@ -175,7 +184,10 @@ final class ParkedMessages {
         List<SendRun.Item> items = new ArrayList<>();
         long bytes = 0;
         for (Copy copy :
-                queue.call(state -> QueueContents.oldest(state, stalled ? 1 : SendRun.MAX_ITEMS))) {
+                queue.call(
+                        state ->
+                                QueueContents.oldest(
+                                        state, stalledBy != null ? 1 : SendRun.MAX_ITEMS))) {
             MessageContent content =
                     Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref()));
             SendRun.Item item = SendRun.Item.read(OwnerFrames.read(content.payload().bytes()), 0);
@@ -221,7 +233,7 @@ final class ParkedMessages {
     /* The next run waits for the removal, so that a crash repeats one run at most. */
     private CompletableFuture<Boolean> remove(int count) {
         uncertain = Math.max(0, uncertain - count);
-        stalled = false;
+        stalledBy = null;
         WriteResult removed = new WriteResult();
         queue.call(
                 removed,
@@ -234,7 +246,7 @@ final class ParkedMessages {
     }
 
     private void stall(MpregException cause) {
-        stalled = true;
+        stalledBy = cause;
         resumeAt = Deadlines.after(context.now(), AFTER_REFUSAL);
         warn(String.valueOf(cause.getMessage()));
     }

@@ -107,6 +107,11 @@ public final class Parking {
                 context.settings().ownerWait());
     }
 
+    /** Throws the owner's refusal of an earlier message that still waits here. */
+    public void checkRoom(String target) {
+        Optional.ofNullable(byTarget.get(target)).ifPresent(ParkedMessages::checkRoom);
+    }
+
     private synchronized ParkedMessages pin(String target) {
         ParkedMessages parked = byTarget.get(target);
         if (parked == null) {
