@@ -651,7 +651,14 @@ export class Mpreg {
       const { tags, dependsOn } = options;
       const found = await ask("get", { key, reserve: true, tags, dependsOn });
       if (!found.found) {
-        return loaded(key, load, options, found.reservation, id);
+        const { reservation } = found;
+        // Waits for the load of another client. After a failure this client loads the value itself.
+        const shared = found.queues && (await correlated(id, () => ask("get", { key, reservation })).catch(() => {}));
+        if (!shared?.found) {
+          return loaded(key, load, options, reservation, id);
+        }
+        correlated(id, () => ask("release", { key, reservation })).catch(() => {});
+        return { value: shared.value, stored: false };
       }
       if (found.reservation) {
         loaded(key, load, options, found.reservation, id).catch(() => {});
@@ -680,6 +687,11 @@ export class Mpreg {
       getOrLoad: async (key, load, options) => (await lookUp(key, load, options)).value,
       /** @param {string} key @param {any} value @param {{ttlMs?: number, tags?: string[], dependsOn?: string[], ifAbsent?: boolean}} [options] */
       put: (key, value, options = {}) => ask("put", { ...options, key, value }),
+      /** Returns an object with the values of the keys that have an entry. @param {Iterable<string>} keys */
+      getAll: async (keys) => (await ask("getAll", { keys: [...keys] })).values,
+      /** Returns the number of stored entries. @param {Record<string, any> | Map<string, any>} entries @param {{ttlMs?: number, tags?: string[], dependsOn?: string[], ifAbsent?: boolean}} [options] */
+      putAll: async (entries, options = {}) =>
+        (await ask("putAll", { ...options, entries: entries instanceof Map ? Object.fromEntries(entries) : entries })).stored,
       /** Removes an entry and returns whether it existed. @param {string} key */
       remove: async (key) => (await ask("remove", { key })).removed,
       /** Returns the number of invalidated entries. @param {string | {key?: string, pattern?: string, tag?: string, dependency?: string}} what a key, or a selector */

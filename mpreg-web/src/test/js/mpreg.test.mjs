@@ -531,6 +531,19 @@ test("reports the end of a consumer whose queue was deleted, and releases delive
   assert.equal(it.of("queue.nack")[0].action, "RELEASE");
 });
 
+test("takes the value that another client loads, and reads and writes many keys at once", async () => {
+  const it = node({
+    "cache.get": (frame) => (frame.reserve ? { found: false, reservation: "r", queues: true } : { found: true, value: "theirs" }),
+    "cache.getAll": (frame) => ({ values: { [frame.keys[0]]: 1 } }),
+    "cache.putAll": (frame) => ({ stored: Object.keys(frame.entries).length }),
+  });
+  const region = (await it.connect()).cache("r");
+  assert.equal(await region.getOrLoad("k", () => "own"), "theirs");
+  assert.equal(await region.putAll(new Map([["a", 1]])), 1);
+  assert.deepEqual(await region.getAll(new Set(["a", "b"])), { a: 1 });
+  assert.equal(it.of("cache.release")[0].reservation, "r");
+});
+
 test("loads and stores cache entries under the caller's correlation id", async () => {
   const it = node({ "cache.get": () => ({ found: false, reservation: "r" }) });
   const mpreg = await it.connect();

@@ -239,6 +239,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.queries().announce(false);
         systems.replicas().stay();
         systems.queues().stay();
+        systems.exchange().stay();
         sessions.resume();
     }
 
@@ -247,6 +248,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.queries().announce(true);
         systems.replicas().leave();
         systems.queues().handOver();
+        systems.exchange().leave();
     }
 
     private SessionClient sessionClient(Caller caller) {

@@ -25,6 +25,7 @@ import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
 import io.mpreg.engine.query.MonitorQueries;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.store.JournalStore;
@@ -263,7 +264,7 @@ final class Systems implements AutoCloseable {
                         memory)
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
-        rpc.join(members, monitor::gauge);
+        rpc.join(members, new QueueLeaders(queues), monitor::gauge);
 
         cache.watchNames(members.catalog().names("region"));
         MembershipEvents.register(this, members);

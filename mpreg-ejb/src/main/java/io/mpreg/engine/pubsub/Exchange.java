@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -147,6 +148,7 @@ public final class Exchange implements AutoCloseable {
                         cluster,
                         router,
                         new LocalExchange(shared, backlog, pressure, guaranteed, queues(own)),
+                        durables,
                         memory);
         publisher.join(joined.forwarder());
         shared.join(joined);
@@ -170,6 +172,16 @@ public final class Exchange implements AutoCloseable {
     /** Extends pub/sub to other clusters. Call it once, before there are clients. */
     public void exportThrough(PublicationExport export) {
         publisher.exportThrough(export);
+    }
+
+    /** Hands the durable names to other nodes before this one leaves its cluster. */
+    public void leave() {
+        Optional.ofNullable(others).ifPresent(joined -> joined.names().leave());
+    }
+
+    /** Takes durable names again after {@link #leave}. */
+    public void stay() {
+        Optional.ofNullable(others).ifPresent(joined -> joined.names().stay());
     }
 
     /** Creates a client with its own namespace of subscription ids. */
@@ -288,15 +300,16 @@ public final class Exchange implements AutoCloseable {
         ClusterTopics joined = others;
         Consumer<SubscriptionHandle> announce =
                 joined == null ? null : joined.subscribing(spec, terms, replay);
+        String name =
+                spec.durable().map(plain -> context.caller().owner() + '\n' + plain).orElse("");
+        boolean moves = joined != null && joined.names().isElsewhere(name);
+        if (moves) {
+            // The name exists, so its own messages take the place of the backlog.
+            replay.cancel();
+        }
         SubscriptionHandle handle =
                 spec.durable().isPresent()
-                        ? durables.attach(
-                                context.caller().owner() + '\n' + spec.durable().get(),
-                                spec,
-                                terms,
-                                adapter,
-                                replay,
-                                before)
+                        ? durables.attach(name, spec, terms, adapter, replay, before, moves)
                         : open(spec, terms, adapter, replay, before);
         if (shared.isClosed()) {
             subscriptions.closeAll();
@@ -304,6 +317,12 @@ public final class Exchange implements AutoCloseable {
         }
         if (announce != null) {
             announce.accept(handle);
+            if (joined != null && (moves || joined.names().isElsewhere(name))) {
+                handle.readyAfter(
+                        CompletableFuture.allOf(
+                                handle.pending().orElseThrow(),
+                                joined.names().gather(name).thenAccept(handle::replays)));
+            }
             if (!adapter.isBatched()) {
                 handle.pending().ifPresent(publisher::awaitOthers);
             }

@@ -16,12 +16,14 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
+import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.DurableCalls;
-import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -35,6 +37,7 @@ import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -186,8 +189,9 @@ public final class RpcEngine implements AutoCloseable {
      */
     public void keepRequestsIn(Function<ClientContext, QueueClient> queues, QueueVisitor visitor) {
         durable =
-                new QueuedCalls(host, requests, queues.apply(own), visitor, topics::publish, own)
-                        .open();
+                new KeptCalls(
+                        new CallServices(
+                                host, requests, queues.apply(own), visitor, topics::publish, own));
     }
 
     /**
@@ -196,10 +200,12 @@ public final class RpcEngine implements AutoCloseable {
      *
      * @param metrics takes each metric with its name
      */
-    public void join(Cluster members, BiConsumer<String, Supplier<? extends Number>> metrics) {
+    public void join(
+            Cluster members,
+            QueueLeaders leaders,
+            BiConsumer<String, Supplier<? extends Number>> metrics) {
         ClusterRpc joined =
-                new ClusterRpc(
-                        host, members, providers, requests, (QueuedCalls) durable, topics, own);
+                new ClusterRpc(host, members, providers, (KeptCalls) durable, leaders, topics, own);
         joined.metrics(metrics);
         cluster = joined;
     }
@@ -246,6 +252,7 @@ public final class RpcEngine implements AutoCloseable {
     @Override
     public void close() {
         topics.close();
+        Optional.ofNullable(cluster).ifPresent(ClusterRpc::close);
         durable.close();
         requests.close();
         providers.close();

@@ -380,7 +380,7 @@ public final class PendingMessages {
         }
     }
 
-    private UnifiedMessage withPayload(UnifiedMessage message) {
+    UnifiedMessage withPayload(UnifiedMessage message) {
         try {
             return persistence != null && DurableStore.isSpilled(message)
                     ? persistence.fetch(message)

@@ -2,6 +2,7 @@ package io.mpreg.engine.pubsub.buffer;
 
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.UnifiedMessage;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -56,4 +57,7 @@ public interface PersistentMessages {
      * @param saved completes when the message is on stable storage
      */
     record Write(DurableStore.Ticket ticket, CompletableFuture<Void> saved) {}
+
+    /** Returns a message with its payload, and leaves it spilled; empty if it was released. */
+    Optional<UnifiedMessage> peek(UnifiedMessage message);
 }

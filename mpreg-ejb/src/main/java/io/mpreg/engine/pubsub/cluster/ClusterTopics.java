@@ -4,7 +4,6 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
@@ -15,6 +14,7 @@ import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
+import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.publish.Forwarder;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
@@ -54,10 +54,15 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     private final BacklogPages pages;
     private final EarlyReplays early;
     private final ClusterExplainer explainer;
+    private final MovingNames names;
 
     /** Registers the frames and catalog entries of pub/sub with a cluster. */
     public ClusterTopics(
-            Cluster cluster, UnifiedRouter router, LocalExchange local, MemoryBudget memory) {
+            Cluster cluster,
+            UnifiedRouter router,
+            LocalExchange local,
+            DurableNames durables,
+            MemoryBudget memory) {
         peers = new TopicPeers(cluster, local.shared(), memory);
         advertiser =
                 new Advertiser(
@@ -75,9 +80,18 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         explainer = new ClusterExplainer(peers, router, fanout, interests);
         cluster.onRequest(
                 TopicFrames.DRAIN,
-                (from, body) -> peers.of(from).link.drain().thenApply(done -> new byte[0]));
+                (from, body) -> {
+                    // Lets a publication that has begun reach the links of all its nodes.
+                    local.shared().sequencer.exclusively(() -> {});
+                    return peers.of(from).link.drain().thenApply(done -> new byte[0]);
+                });
+        names = new MovingNames(peers, durables, advertiser::subscriber);
         cluster.onLost(waits::forget);
         cluster.onLost(peers::lose);
+    }
+
+    public MovingNames names() {
+        return names;
     }
 
     /** Returns the port for this node's publications. */
@@ -147,18 +161,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         advertiser.withdraw();
         peers.await(propagated());
         // Messages that are still on their way to a group here must arrive, to be handed over.
-        peers.await(
-                CompletableFuture.allOf(
-                        peers.others().stream()
-                                .map(
-                                        member ->
-                                                peers.cluster.ask(
-                                                        member,
-                                                        Lane.MESSAGES,
-                                                        TopicFrames.DRAIN,
-                                                        new byte[0],
-                                                        GOODBYE_TIME))
-                                .toArray(CompletableFuture[]::new)));
+        peers.await(peers.arrived(GOODBYE_TIME));
         peers.close();
     }
 

@@ -11,6 +11,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /**
  * The state of pub/sub for each other node, with the services and counters that all of them share.
@@ -88,6 +90,35 @@ final class TopicPeers {
     CompletableFuture<byte[]> ask(Member member, FrameType type, byte[] question) {
         return cluster.ask(member, Lane.BULK, type, question, TopicFrames.ANSWER_TIME)
                 .whenComplete((answer, failure) -> unanswered.add(failure == null ? 0 : 1));
+    }
+
+    /**
+     * Completes when the messages that the others have sent here so far are handled, or their nodes
+     * are silent.
+     */
+    CompletableFuture<Void> arrived(Duration patience) {
+        return CompletableFuture.allOf(
+                others().stream()
+                        .map(
+                                member ->
+                                        cluster.ask(
+                                                        member,
+                                                        Lane.MESSAGES,
+                                                        TopicFrames.DRAIN,
+                                                        new byte[0],
+                                                        patience)
+                                                .thenCompose(drained -> of(member).handled())
+                                                .handle((done, silent) -> true))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Answers a type of request on a worker. */
+    void answer(FrameType type, Function<BinaryReader, CompletableFuture<byte[]>> handler) {
+        cluster.onRequest(
+                type,
+                (from, body) ->
+                        CompletableFuture.completedFuture(TopicFrames.fields(body))
+                                .thenComposeAsync(handler, this::execute));
     }
 
     /** Runs a task on a worker of the cluster, as soon as there is one. */

@@ -71,6 +71,7 @@ final class DeliveryLoop implements CooperativeTask {
     private boolean changing;
 
     private boolean opening = true;
+    private boolean paused;
     private boolean scheduled;
     private boolean drained;
     private @Nullable Thread runner;
@@ -104,6 +105,10 @@ final class DeliveryLoop implements CooperativeTask {
     /** Returns whether delivery still waits for {@link #open}. */
     boolean isOpening() {
         return opening;
+    }
+
+    void pause(boolean value) {
+        paused = value;
     }
 
     void hold() {
@@ -182,7 +187,12 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     private boolean isDeliverable() {
-        return !pending.isEmpty() && credit > 0 && !ended && !opening && listener != null;
+        return !pending.isEmpty()
+                && credit > 0
+                && !ended
+                && !opening
+                && !paused
+                && listener != null;
     }
 
     /** Opens the bypass with a message if its rule allows that; the caller then starts the loop. */
@@ -190,7 +200,7 @@ final class DeliveryLoop implements CooperativeTask {
         ListenerAdapter to = listener;
         if (to == null
                 || !BufferBypass.applies(
-                        !scheduled && !opening, credit, pending, shared.sequencer, to)) {
+                        !scheduled && !opening && !paused, credit, pending, shared.sequencer, to)) {
             return false;
         }
         if (bypass == null) {

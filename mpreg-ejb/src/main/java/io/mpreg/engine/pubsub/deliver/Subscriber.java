@@ -5,6 +5,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
+import io.mpreg.engine.pubsub.buffer.MovedMessages;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.buffer.SlowConsumerRule;
@@ -146,7 +147,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     /** Returns the storage of a persistent name, or else null. */
-    @Nullable PersistentMessages persistence() {
+    public @Nullable PersistentMessages persistence() {
         synchronized (lock) {
             return pending.persistence();
         }
@@ -292,6 +293,31 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             start = loop.schedule();
         }
         afterUnlock(start, false);
+    }
+
+    /** Suspends or resumes delivery while older messages may come from another node. */
+    public void pause(boolean paused) {
+        synchronized (lock) {
+            loop.pause(paused);
+        }
+        if (!paused) {
+            wake();
+        }
+    }
+
+    /** Returns a copy of the pending messages. */
+    public List<UnifiedMessage> pending() {
+        synchronized (lock) {
+            return MovedMessages.list(pending);
+        }
+    }
+
+    /** Adds the stored messages of another node; returns the number of replayed messages. */
+    public int merge(List<UnifiedMessage> moved) {
+        synchronized (lock) {
+            MovedMessages.merge(pending, moved, terms);
+            return pending.replayed();
+        }
     }
 
     // ---- outgoing messages

@@ -65,6 +65,11 @@ public final class SubscriptionHandle implements LocalSubscription {
         }
     }
 
+    /** Counts the messages that came with a durable name from another node. */
+    public void replays(int messages) {
+        replayed = Math.max(replayed(), messages);
+    }
+
     /** Sets the future that {@link #pending} returns. */
     public void readyAfter(CompletableFuture<Void> known) {
         ready = known;

@@ -19,6 +19,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,8 @@ public final class DurableNames implements AutoCloseable {
     private final DurableStore store;
     private final Map<String, Subscriber> names = new HashMap<>();
     private final Map<String, Timers.Timer> expiries = new HashMap<>();
+
+    private volatile NameWatcher watcher = NameWatcher.NONE;
 
     public DurableNames(ExchangeContext shared, Subscriptions subscriptions, DurableStore store) {
         this.shared = shared;
@@ -66,18 +70,22 @@ public final class DurableNames implements AutoCloseable {
                         }
                     }
                 });
-        all.forEach(this::restore);
+        all.forEach((name, one) -> restore(name, one.spec, one.persistence, one.messages));
     }
 
-    private void restore(String name, Recovered recovered) {
-        SubscriptionTerms terms = SubscriptionTerms.of(recovered.spec, shared.settings);
-        String id = recovered.spec.durable().orElse(name);
+    private void restore(
+            String name,
+            SubscriptionSpec spec,
+            @Nullable PersistentMessages persistence,
+            List<UnifiedMessage> messages) {
+        SubscriptionTerms terms = SubscriptionTerms.of(spec, shared.settings);
+        String id = spec.durable().orElse(name);
         Subscriber subscriber =
-                new Subscriber(shared, id, terms, recovered.persistence, slow -> drop(name, slow));
+                new Subscriber(shared, id, terms, persistence, slow -> drop(name, slow));
         synchronized (names) {
             names.put(name, subscriber);
         }
-        subscriptions.restore(subscriber, recovered.messages);
+        subscriptions.restore(subscriber, messages);
         expireLater(name, subscriber);
     }
 
@@ -85,6 +93,7 @@ public final class DurableNames implements AutoCloseable {
      * Opens a durable subscription, or resumes the one with that name.
      *
      * @param before the subscription to replace unless the request is refused; null for none
+     * @param paused whether delivery waits for the messages of another node
      */
     public SubscriptionHandle attach(
             String name,
@@ -92,7 +101,8 @@ public final class DurableNames implements AutoCloseable {
             SubscriptionTerms terms,
             ListenerAdapter listener,
             BacklogReplay replay,
-            @Nullable SubscriptionHandle before) {
+            @Nullable SubscriptionHandle before,
+            boolean paused) {
         Subscriber expected = admit(name, spec, before);
         // Outside the lock, because this may wait for a running listener.
         Subscriber leaving = before == null ? null : detachReplaced(before);
@@ -101,7 +111,11 @@ public final class DurableNames implements AutoCloseable {
             if (known != expected) {
                 changed(name, spec, expected, known);
             }
+            watcher.changed(name, NameWatcher.Change.ATTACHED);
             if (known != null) {
+                if (paused) {
+                    known.pause(true);
+                }
                 return resume(name, known, spec, terms, listener, leaving);
             }
             Subscriber fresh =
@@ -112,6 +126,7 @@ public final class DurableNames implements AutoCloseable {
                             persistence(name, spec.persistent()),
                             slow -> drop(name, slow));
             names.put(name, fresh);
+            fresh.pause(paused);
             int replayed = subscriptions.open(fresh, spec, replay, leaving);
             return handle(name, fresh, listener, replayed);
         }
@@ -247,22 +262,26 @@ public final class DurableNames implements AutoCloseable {
                                 () ->
                                         shared.platform
                                                 .workers()
-                                                .execute(() -> expire(name, subscriber)));
+                                                .execute(() -> remove(name, subscriber)));
         synchronized (names) {
             cancel(expiries.put(name, expiry));
             if (!subscriber.isDetached()) {
                 cancel(expiries.remove(name));
+            } else if (names.get(name) == subscriber) {
+                watcher.changed(name, NameWatcher.Change.DETACHED);
             }
         }
     }
 
-    private void expire(String name, Subscriber subscriber) {
+    /** Removes a name with its messages, unless it has a listener. */
+    public void remove(String name, Subscriber subscriber) {
         synchronized (names) {
             if (!subscriber.isDetached() || !names.remove(name, subscriber)) {
                 return;
             }
-            expiries.remove(name);
+            cancel(expiries.remove(name));
             store.forget(name);
+            watcher.changed(name, NameWatcher.Change.REMOVED);
         }
         subscriptions.close(subscriber);
     }
@@ -281,9 +300,54 @@ public final class DurableNames implements AutoCloseable {
         synchronized (names) {
             if (names.remove(name, subscriber)) {
                 store.forget(name);
+                watcher.changed(name, NameWatcher.Change.REMOVED);
             }
         }
         subscriptions.close(subscriber);
+    }
+
+    /** Reports the present names, which have no listeners yet, and then each change. */
+    public void watch(NameWatcher cluster) {
+        synchronized (names) {
+            watcher = cluster;
+            names.keySet().forEach(name -> cluster.changed(name, NameWatcher.Change.DETACHED));
+        }
+    }
+
+    /**
+     * Applies a function to the subscriber of a name while nobody can attach; empty if there is
+     * none.
+     */
+    public <T> Optional<T> with(String name, Function<Subscriber, T> action) {
+        synchronized (names) {
+            return Optional.ofNullable(active(name)).map(action);
+        }
+    }
+
+    /** Creates a name without a listener, unless it exists. */
+    public void adopt(String name, SubscriptionSpec spec) {
+        synchronized (names) {
+            if (active(name) == null) {
+                admit(name, spec, null);
+                restore(name, spec, persistence(name, spec.persistent()), List.of());
+                // Both steps have taken a slot.
+                subscriptions.releaseSlot();
+            }
+        }
+    }
+
+    /** Ends the listener of a name that a subscriber on another node takes over. */
+    public void displace(String name, Subscriber subscriber) {
+        ListenerAdapter before = subscriber.listener();
+        if (before != null && subscriber.detachAndWait(before)) {
+            before.end(takenOver(plain(name), before));
+            expireLater(name, subscriber);
+        }
+    }
+
+    /** Returns a name without its owner. */
+    public static String plain(String name) {
+        return name.substring(name.indexOf('\n') + 1);
     }
 
     /** Flushes and closes the store. Call it when no listener is running. */

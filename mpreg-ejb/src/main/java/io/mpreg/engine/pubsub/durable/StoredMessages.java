@@ -13,6 +13,7 @@ import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,18 @@ final class StoredMessages implements PersistentMessages {
     }
 
     @Override
+    public Optional<UnifiedMessage> peek(UnifiedMessage message) {
+        if (!DurableStore.isSpilled(message)) {
+            return Optional.of(message);
+        }
+        Optional<DurableStore.Ticket> ticket;
+        synchronized (tickets) {
+            ticket = Optional.ofNullable(tickets.get(message));
+        }
+        return ticket.map(found -> message.withPayload(found.read()));
+    }
+
+    @Override
     public long spilledBytes() {
         synchronized (tickets) {
             return spilledBytes;
@@ -127,7 +140,7 @@ final class StoredMessages implements PersistentMessages {
 
     @Override
     public String name() {
-        return name.substring(name.indexOf('\n') + 1);
+        return DurableNames.plain(name);
     }
 
     @Override

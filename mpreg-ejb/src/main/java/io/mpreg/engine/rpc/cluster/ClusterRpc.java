@@ -2,7 +2,8 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -25,15 +26,17 @@ public final class ClusterRpc {
     private final IncomingCalls incoming;
     private final FunctionCatalog functions;
     private final RemoteRequests requests;
+    private final ReplicatedCalls replicated;
 
     public ClusterRpc(
             RpcHost host,
             Cluster cluster,
             Providers providers,
-            OpenRequests open,
-            QueuedCalls durable,
+            KeptCalls durable,
+            QueueLeaders leaders,
             TopicTriggers triggers,
             ClientContext own) {
+        OpenRequests open = durable.services().requests();
         this.host = host;
         this.cluster = cluster;
         sender = new CallSender(cluster);
@@ -42,16 +45,13 @@ public final class ClusterRpc {
         functions =
                 new FunctionCatalog(
                         host, cluster, providers, outgoing, triggers::appearedElsewhere);
-        requests = new RemoteRequests(host, cluster, durable);
+        ClientContext answering =
+                new ClientContext(own.caller(), own.codec(), own.gate(), cluster.workers());
+        replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
+        requests = new RemoteRequests(host, cluster, durable, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
-        cluster.onRequest(
-                RequestQuery.TYPE,
-                new QueryAnswers(
-                        open,
-                        durable,
-                        new ClientContext(
-                                own.caller(), own.codec(), own.gate(), cluster.workers())));
+        cluster.onRequest(RequestQuery.TYPE, new QueryAnswers(open, durable::own, answering));
     }
 
     public FunctionCatalog functions() {
@@ -75,5 +75,10 @@ public final class ClusterRpc {
         outgoing.metrics(registry);
         incoming.metrics(registry);
         registry.accept("rpc.cluster.waiting", sender::waiting);
+    }
+
+    /** Stops running replicated requests. */
+    public void close() {
+        replicated.close();
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.wire.rpc.ResultForm;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The answers to other nodes' questions about this node's requests. They run on workers, because
@@ -21,12 +22,12 @@ final class QueryAnswers implements RequestHandler {
     private static final Map<String, ?> NO = Map.of();
 
     private final OpenRequests requests;
-    private final QueuedCalls durable;
+    private final Supplier<QueuedCalls> calls;
     private final ClientContext own;
 
-    QueryAnswers(OpenRequests requests, QueuedCalls durable, ClientContext own) {
+    QueryAnswers(OpenRequests requests, Supplier<QueuedCalls> calls, ClientContext own) {
         this.requests = requests;
-        this.durable = durable;
+        this.calls = calls;
         this.own = own;
     }
 
@@ -41,6 +42,7 @@ final class QueryAnswers implements RequestHandler {
                 new ClientContext(query.caller(), own.codec(), own.gate(), own.callbacks());
         Permissions by = caller.permissions();
         String id = query.id();
+        QueuedCalls durable = calls.get();
         return switch (query.kind()) {
             case CANCEL -> now(requests.cancel(id, by) || durable.cancel(id, by) ? YES : NO);
             case PROGRESS -> now(requests.progress(id, by).map(ProgressForm::of).orElse(Map.of()));

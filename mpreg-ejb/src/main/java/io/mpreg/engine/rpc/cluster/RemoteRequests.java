@@ -10,7 +10,8 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
-import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.durable.CallDraft;
+import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -40,11 +41,13 @@ public final class RemoteRequests {
     private final RpcHost host;
     private final Cluster cluster;
 
-    private final QueuedCalls durable;
+    private final KeptCalls durable;
+    private final ReplicatedCalls replicated;
 
     private record Answer(Member from, Fields object) {}
 
-    RemoteRequests(RpcHost host, Cluster cluster, QueuedCalls durable) {
+    RemoteRequests(RpcHost host, Cluster cluster, KeptCalls durable, ReplicatedCalls replicated) {
+        this.replicated = replicated;
         this.host = host;
         this.cluster = cluster;
         this.durable = durable;
@@ -52,17 +55,27 @@ public final class RemoteRequests {
 
     /** Cancels a request. It fails if no node has the request and one did not answer. */
     public CompletableFuture<Boolean> cancel(String requestId, ClientContext by) {
-        return find(requestId, new RequestQuery(Kind.CANCEL, requestId, by), true)
-                .thenApply(Optional::isPresent);
+        return anywhere(new RequestQuery(Kind.CANCEL, requestId, by), true)
+                .thenApply(answer -> !answer.fields().isEmpty());
     }
 
     public Optional<RpcResult> result(String requestId, ClientContext by) {
-        if (durable.has(requestId)) {
+        if (durable.own().has(requestId)) {
             return Optional.empty();
         }
-        return await(find(requestId, new RequestQuery(Kind.RESULT, requestId, by), false))
-                .filter(answer -> answer.object.has("requestId"))
-                .map(answer -> new ResultForm(by.codec()).result(answer.object));
+        return Optional.of(await(anywhere(new RequestQuery(Kind.RESULT, requestId, by), false)))
+                .filter(answer -> answer.has("requestId"))
+                .map(answer -> new ResultForm(by.codec()).result(answer));
+    }
+
+    /** Asks the other nodes, and then the keeper of the replicated requests. */
+    private CompletableFuture<Fields> anywhere(RequestQuery query, boolean strict) {
+        return find(query.id(), query, strict)
+                .thenCompose(
+                        found ->
+                                found.isPresent()
+                                        ? CompletableFuture.completedFuture(found.get().object)
+                                        : replicated.query(query));
     }
 
     public Optional<CommandProgress> progress(String commandId, ClientContext by) {
@@ -88,30 +101,30 @@ public final class RemoteRequests {
 
     /** Submits a durable request with a chosen id, unless another node has it. */
     public CompletableFuture<String> submit(RpcRequest request, ClientContext by) {
-        QueuedCalls.Draft draft = durable.draft(request, by, Optional.empty());
+        CallDraft draft = durable.draft(request, by, Optional.empty());
         return holder(draft, by)
                 .thenComposeAsync(
                         found ->
                                 found.isEmpty()
-                                        ? draft.submit()
+                                        ? durable.storeOf(draft).submit(draft)
                                         : CompletableFuture.completedFuture(draft.id()),
                         host.platform().workers());
     }
 
     /** Executes a durable request with a chosen id, or waits for it at the node that has it. */
     public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext by) {
-        QueuedCalls.Draft draft = durable.draft(request, by, Optional.empty());
+        CallDraft draft = durable.draft(request, by, Optional.empty());
         return holder(draft, by)
                 .thenComposeAsync(
                         found ->
                                 found.isEmpty()
-                                        ? draft.execute()
+                                        ? durable.storeOf(draft).execute(draft)
                                         : awaitAt(found.get().from, draft, by),
                         host.platform().workers());
     }
 
-    private CompletableFuture<Optional<Answer>> holder(QueuedCalls.Draft draft, ClientContext by) {
-        return durable.has(draft.id())
+    private CompletableFuture<Optional<Answer>> holder(CallDraft draft, ClientContext by) {
+        return durable.own().has(draft.id())
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : find(
                         draft.id(),
@@ -119,15 +132,14 @@ public final class RemoteRequests {
                         false);
     }
 
-    private CompletableFuture<RpcResult> awaitAt(
-            Member holder, QueuedCalls.Draft draft, ClientContext by) {
+    private CompletableFuture<RpcResult> awaitAt(Member holder, CallDraft draft, ClientContext by) {
         return ask(holder, new RequestQuery(Kind.AWAIT, draft.id(), by), draft.timeout())
                 .thenApply(new ResultForm(by.codec())::result)
                 .exceptionally(
                         failure -> {
                             MpregException known = OpenRequest.failure(failure);
                             throw known.code() == ErrorCode.TIMED_OUT
-                                    ? QueuedCalls.late(
+                                    ? CallDraft.late(
                                             draft.id(),
                                             draft.timeout(),
                                             "node '" + holder.node() + "' has it")

@@ -40,6 +40,13 @@ final class PendingCall {
         this.call = call;
     }
 
+    /** Creates the state of a request that was found in its queue. */
+    static PendingCall ofStored(StoredCall call) {
+        PendingCall pending = new PendingCall(call);
+        pending.stored.complete(call.requestId());
+        return pending;
+    }
+
     /** Returns the request, without arguments while it waits in the queue. */
     StoredCall call() {
         return call;

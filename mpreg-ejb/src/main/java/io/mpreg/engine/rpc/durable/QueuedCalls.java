@@ -10,19 +10,15 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.monitor.Event;
-import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
-import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.Fields;
@@ -37,178 +33,81 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable requests on two queues: a request stays in the first until its result is in the second.
+ * The durable requests in one pair of {@link CallQueues}, which no other instance may serve.
  *
  * <p>The queues are the source of truth. The in-memory state only speeds up lookups and passes
  * results to waiting callers.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class QueuedCalls implements DurableCalls {
-
-    static final String QUEUE = "mpreg.rpc.calls";
-
-    /**
-     * Extra waiting time, so that the request's own, more specific timeout outcome arrives first.
-     */
-    private static final Duration GRACE = Duration.ofSeconds(2);
-
-    /**
-     * More retries than fit into the maximum lifetime, so that only the lifetime ends a request.
-     */
-    private static final int MAX_RETRIES = 32_000;
-
-    private static final Duration ACK_TIMEOUT = Duration.ofMinutes(5);
-
+public final class QueuedCalls implements CallStore {
     private final RpcHost host;
-    private final OpenRequests requests;
+    private final CallQueues pair;
     private final QueueClient queues;
-    private final QueueVisitor visitor;
     private final DurableSettings settings;
     private final ResultStore results;
     private final StoredCallRunner runner;
-    private final RecoveredCalls recovered = new RecoveredCalls();
     private final Map<String, PendingCall> pendingCalls = new ConcurrentHashMap<>();
     private volatile @Nullable Consumer consumer;
     private volatile boolean closed;
 
-    public QueuedCalls(
-            RpcHost host,
-            OpenRequests requests,
-            QueueClient queues,
-            QueueVisitor visitor,
-            ResultPublication.Publisher publisher,
-            ClientContext own) {
-        this.host = host;
-        this.requests = requests;
-        this.queues = queues;
-        this.visitor = visitor;
+    public QueuedCalls(CallQueues pair) {
+        this.pair = pair;
+        this.host = pair.services.host();
+        this.queues = pair.services.queues();
         this.settings = host.settings().durable();
-        this.results =
-                new ResultStore(queues, visitor, settings, host.platform().clock(), host.memory());
-        this.runner =
-                new StoredCallRunner(
-                        host, requests, settings, results, pendingCalls, publisher, own);
+        this.results = pair.results;
+        this.runner = new StoredCallRunner(pair.services, results, pendingCalls);
+    }
+
+    synchronized void createAndOpen() {
+        if (consumer == null && !closed) {
+            pair.create(1);
+            open();
+        }
     }
 
     /**
-     * Resumes requests stored before a restart. The queues exist only after the first durable
-     * request.
+     * Reads both queues and begins to run their requests; it blocks. From then on, no lookup of an
+     * open request reads a queue.
      */
-    public QueuedCalls open() {
-        if (queues.info(QUEUE).isPresent()) {
-            visitor.visit(
-                    QUEUE,
-                    message -> {
-                        recovered.add(message.headers());
-                        return true;
-                    });
-            begin();
-        }
-        return this;
-    }
-
-    private synchronized void begin() {
-        if (consumer != null || closed) {
-            return;
-        }
-        queues.create(
-                QueueSpec.builder(QUEUE)
-                        .maxDepth(settings.maxCalls())
-                        .maxRetries(MAX_RETRIES)
-                        .ackTimeout(ACK_TIMEOUT)
-                        .build());
+    public void open() {
         results.open();
+        pair.services
+                .visitor()
+                .visit(
+                        pair.calls,
+                        message -> {
+                            runner.recover(message.payload());
+                            return true;
+                        });
         consumer =
                 queues.<Payload>consume(
-                        ConsumerSpec.of(QUEUE).prefetch(settings.parallel()),
+                        ConsumerSpec.of(pair.calls).prefetch(settings.parallel()),
                         Payload.class,
-                        delivery -> {
-                            try {
-                                runner.take(delivery);
-                            } finally {
-                                recovered.taken(delivery.headers());
-                            }
-                        });
+                        runner::take);
     }
 
     @Override
-    public CompletableFuture<String> submit(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
-        return draft(request, caller, publication).submit();
+    public CompletableFuture<String> submit(CallDraft draft) {
+        return accept(draft).stored().copy();
     }
 
     @Override
-    public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
-        return draft(request, caller, Optional.empty()).execute();
-    }
-
-    /** Validates and encodes a request. */
-    public Draft draft(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
-        Duration timeout = host.settings().timeoutOf(requests.withinDeadline(request));
-        Graph graph = requests.check(request, caller);
-        return new Draft(
-                StoredCall.of(
-                        request,
-                        requests.identify(request, caller),
-                        caller,
-                        host.platform().clock().millis(),
-                        publication),
-                graph,
-                caller,
-                timeout);
-    }
-
-    /** A valid request that is not stored yet. */
-    public final class Draft {
-        private final StoredCall call;
-        private final Graph graph;
-        private final ClientContext caller;
-        private final Duration timeout;
-
-        private Draft(StoredCall call, Graph graph, ClientContext caller, Duration timeout) {
-            this.call = call;
-            this.graph = graph;
-            this.caller = caller;
-            this.timeout = timeout;
-        }
-
-        public String id() {
-            return call.requestId();
-        }
-
-        public String digest() {
-            return call.digest();
-        }
-
-        public Duration timeout() {
-            return timeout;
-        }
-
-        public CompletableFuture<String> submit() {
-            return accept(call, graph, caller).stored().copy();
-        }
-
-        public CompletableFuture<RpcResult> execute() {
-            return resultWithin(timeout, accept(call, graph, caller), caller);
-        }
-    }
-
-    private CompletableFuture<RpcResult> resultWithin(
-            Duration time, PendingCall pending, ClientContext caller) {
-        CompletableFuture<RpcResult> result = resultOf(pending, caller);
+    public CompletableFuture<RpcResult> execute(CallDraft draft) {
+        PendingCall pending = accept(draft);
+        CompletableFuture<RpcResult> result = resultOf(pending, draft.caller());
+        String id = draft.id();
+        Duration timeout = draft.timeout();
         Timers.Timer timer =
                 host.platform()
                         .timers()
                         .schedule(
-                                time.plus(GRACE),
+                                draft.patience(),
                                 () ->
                                         result.completeExceptionally(
-                                                late(
-                                                        pending.call().requestId(),
-                                                        time,
-                                                        pending.delayReason())));
+                                                CallDraft.late(
+                                                        id, timeout, pending.delayReason())));
         result.whenComplete((value, error) -> timer.cancel());
         return result;
     }
@@ -217,21 +116,6 @@ public final class QueuedCalls implements DurableCalls {
         return pending.stored()
                 .thenCompose(id -> pending.ended())
                 .thenApplyAsync(payload -> read(payload, caller), host.platform().workers());
-    }
-
-    /**
-     * Returns the error for a caller whose request outlasts its timeout. The reason may be empty.
-     */
-    public static MpregException late(String id, Duration time, String reason) {
-        return MpregException.of(
-                ErrorCode.CALL_TIMED_OUT,
-                "request '"
-                        + id
-                        + "' did not end within "
-                        + time
-                        + (reason.isEmpty() ? "" : "; " + reason)
-                        + "; it continues; fetch its result by id",
-                Map.of("requestId", id));
     }
 
     /** Returns whether a request is open or has a result. */
@@ -262,15 +146,17 @@ public final class QueuedCalls implements DurableCalls {
                                 .orElseThrow(() -> MpregRequestException.notFound("request", id)));
     }
 
-    private PendingCall accept(StoredCall call, Graph graph, ClientContext caller) {
+    private PendingCall accept(CallDraft draft) {
+        StoredCall call = draft.call;
+        ClientContext caller = draft.caller();
         if (closed) {
             throw OpenRequests.stopping();
         }
         if (consumer == null) {
-            begin();
+            createAndOpen();
         }
         PendingCall fresh = new PendingCall(call);
-        fresh.levels(graph.levelsByName());
+        fresh.levels(draft.levels);
         PendingCall known = pendingCalls.putIfAbsent(call.requestId(), fresh);
         if (known != null) {
             requireSame(
@@ -298,21 +184,10 @@ public final class QueuedCalls implements DurableCalls {
         return fresh;
     }
 
-    @Override
-    public void check(RpcRequest request, ClientContext caller) {
-        StoredCall call = draft(request, caller, Optional.empty()).call;
-        String id = call.requestId();
-        PendingCall known = pendingCalls.get(id);
-        Optional<String> ended = results.digest(id);
-        if (known != null) {
-            requireSame(
-                    id,
-                    call.digest(),
-                    known.call().digest(),
-                    known.call().caller().owner(),
-                    caller);
-        } else if (ended.isPresent()) {
-            requireSame(id, call.digest(), ended.get(), results.owner(id), caller);
+    /** Fails as {@link #submit} would fail now. */
+    void check(CallDraft draft) {
+        if (has(draft.id())) {
+            var unused = repeat(draft.id(), draft.digest(), draft.caller());
         } else if (pendingCalls.size() >= settings.maxCalls()) {
             throw MpregLimitException.of(
                     settings.maxCalls()
@@ -372,7 +247,7 @@ public final class QueuedCalls implements DurableCalls {
     private void store(PendingCall pending) {
         StoredCall call = pending.call();
         queues.sendAsync(
-                        QUEUE,
+                        pair.calls,
                         QueueMessage.of(call.payload())
                                 .header(StoredCallRunner.REQUEST, call.requestId())
                                 .correlationId(call.correlationId()))
@@ -402,11 +277,10 @@ public final class QueuedCalls implements DurableCalls {
                                     null,
                                     0,
                                     true,
-                                    Map.of("queue", QUEUE)));
+                                    Map.of("queue", pair.calls)));
         }
     }
 
-    @Override
     public Optional<RpcResult> result(String requestId, ClientContext caller) {
         if (consumer == null) {
             return Optional.empty();
@@ -418,26 +292,9 @@ public final class QueuedCalls implements DurableCalls {
         return new ResultForm(caller.codec()).result(Fields.of(Json.parse(payload.bytes())));
     }
 
-    @Override
+    /** Cancels a request without blocking; returns false if none is open under that id. */
     public boolean cancel(String requestId, Permissions by) {
-        if (consumer == null) {
-            return false;
-        }
         PendingCall pending = pendingCalls.get(requestId);
-        if (pending == null) {
-            Optional<StoredCall> waiting = waiting(requestId);
-            if (results.digest(requestId).isPresent()) {
-                return false;
-            }
-            if (waiting.isPresent()) {
-                pending =
-                        pendingCalls.computeIfAbsent(
-                                requestId, id -> new PendingCall(waiting.get()));
-            } else {
-                recovered.awaitTaken(requestId);
-                pending = pendingCalls.get(requestId);
-            }
-        }
         if (pending == null) {
             return false;
         }
@@ -448,20 +305,12 @@ public final class QueuedCalls implements DurableCalls {
         return true;
     }
 
-    /** Finds a request that has been in the queue since before a restart. */
-    private Optional<StoredCall> waiting(String requestId) {
-        long kept =
-                queues.info(QUEUE)
-                        .map(info -> info.stats().depth() + info.stats().inFlight())
-                        .orElse(0L);
-        if (kept <= pendingCalls.size()) {
-            return Optional.empty();
-        }
-        return ResultStore.first(visitor, QUEUE, StoredCallRunner.REQUEST, requestId)
-                .map(StoredCall::read);
+    /** Stops, and returns the running requests to their queue for the next leader. */
+    public void retire() {
+        runner.returnDeliveries();
+        close();
     }
 
-    @Override
     public void close() {
         Consumer open;
         synchronized (this) {

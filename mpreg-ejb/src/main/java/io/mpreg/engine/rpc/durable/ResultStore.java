@@ -4,13 +4,11 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.MemoryAccount;
-import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.time.Clock;
@@ -33,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultStore {
 
-    static final String QUEUE = "mpreg.rpc.results";
-
     private static final String DIGEST = "mpreg-digest";
     private static final String REQUEST = "mpreg-request";
     private static final String OWNER = "mpreg-owner";
@@ -42,6 +38,7 @@ final class ResultStore {
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
     private static final long MAX_BYTES = 16 << 20;
 
+    private final String queue;
     private final QueueClient queues;
     private final QueueVisitor visitor;
     private final DurableSettings settings;
@@ -53,29 +50,19 @@ final class ResultStore {
 
     private record IndexEntry(String digest, String owner, String functions, long since) {}
 
-    ResultStore(
-            QueueClient queues,
-            QueueVisitor visitor,
-            DurableSettings settings,
-            Clock clock,
-            MemoryBudget memory) {
-        this.queues = queues;
-        this.visitor = visitor;
-        this.settings = settings;
-        this.clock = clock;
-        this.account = memory.account("rpc results", this::reclaim);
+    ResultStore(CallServices services, String queue, String account) {
+        this.queue = queue;
+        this.queues = services.queues();
+        this.visitor = services.visitor();
+        this.settings = services.host().settings().durable();
+        this.clock = services.host().platform().clock();
+        this.account = services.host().memory().account(account, this::reclaim);
     }
 
-    /** Creates the queue if necessary and indexes the results in it. */
+    /** Indexes the results in the queue. */
     void open() {
-        queues.create(
-                QueueSpec.builder(QUEUE)
-                        .maxDepth(settings.maxResults())
-                        .timeToLive(settings.resultTime())
-                        .deadLetter(false)
-                        .build());
         visitor.visit(
-                QUEUE,
+                queue,
                 result -> {
                     Headers headers = result.headers();
                     headers.get(REQUEST)
@@ -151,7 +138,7 @@ final class ResultStore {
                                 FUNCTIONS,
                                 functions.length() <= MAX_FUNCTIONS_LENGTH ? functions : ""));
         return queues.sendAsync(
-                        QUEUE,
+                        queue,
                         QueueMessage.of(result)
                                 .headers(headers)
                                 .correlationId(call.correlationId()))
@@ -176,21 +163,19 @@ final class ResultStore {
                 return Optional.of(ready);
             }
         }
-        Optional<Payload> read = first(visitor, QUEUE, REQUEST, requestId);
+        Optional<Payload> read = read(requestId);
         synchronized (this) {
             read.ifPresent(payload -> cache(requestId, payload));
         }
         return read;
     }
 
-    /** Finds the first message of a queue with the given header value. */
-    static Optional<Payload> first(
-            QueueVisitor visitor, String queue, String header, String value) {
+    private Optional<Payload> read(String requestId) {
         AtomicReference<@Nullable Payload> found = new AtomicReference<>();
         visitor.visit(
                 queue,
                 message -> {
-                    if (message.headers().get(header).equals(Optional.of(value))) {
+                    if (message.headers().get(REQUEST).equals(Optional.of(requestId))) {
                         found.set(message.payload());
                     }
                     return found.get() == null;

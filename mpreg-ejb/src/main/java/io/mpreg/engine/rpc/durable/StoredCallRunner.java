@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer of durable requests. It runs each one and acknowledges the delivery once the result
@@ -63,33 +64,58 @@ final class StoredCallRunner {
     private final ResultPublication.Publisher publisher;
     private final ClientContext own;
     private volatile boolean closed;
+    private volatile boolean returning;
 
     /**
      * Creates a runner.
      *
      * @param pendingCalls the requests without a result, by id
-     * @param own the node's context, used to read arguments and write results
      */
     StoredCallRunner(
-            RpcHost host,
-            OpenRequests requests,
-            DurableSettings settings,
-            ResultStore results,
-            Map<String, PendingCall> pendingCalls,
-            ResultPublication.Publisher publisher,
-            ClientContext own) {
-        this.host = host;
-        this.requests = requests;
-        this.settings = settings;
+            CallServices services, ResultStore results, Map<String, PendingCall> pendingCalls) {
+        this.host = services.host();
+        this.requests = services.requests();
+        this.settings = host.settings().durable();
         this.results = results;
         this.pendingCalls = pendingCalls;
-        this.publisher = publisher;
-        this.own = own;
+        this.publisher = services.publisher();
+        this.own = services.own();
     }
 
     /** Stops storing results. Requests that end from now on run again after the restart. */
     void close() {
         closed = true;
+    }
+
+    /** Closes the runner, and gives back the deliveries that it has, or still gets. */
+    void returnDeliveries() {
+        returning = true;
+        close();
+        pendingCalls.values().forEach(pending -> giveBack(pending.release()));
+    }
+
+    private void giveBack(@Nullable Delivery<Payload> delivery) {
+        if (returning && delivery != null) {
+            delivery.nack(
+                    Refusal.delay(
+                            Duration.ofSeconds(FIRST_PAUSE_S), "its queue has another leader"));
+        }
+    }
+
+    /** Registers a request that waits in the queue, without its arguments. */
+    void recover(Payload stored) {
+        StoredCall call;
+        try {
+            call = StoredCall.read(stored);
+        } catch (MpregException unreadable) {
+            // Its delivery makes it a dead letter.
+            return;
+        }
+        if (results.digest(call.requestId()).isEmpty()) {
+            PendingCall pending = PendingCall.ofStored(call.outline());
+            pending.levels(levels(call.request()));
+            pendingCalls.putIfAbsent(call.requestId(), pending);
+        }
     }
 
     void take(Delivery<Payload> delivery) {
@@ -102,9 +128,10 @@ final class StoredCallRunner {
         }
         String id = call.requestId();
         if (closed) {
+            giveBack(delivery);
             return;
         }
-        PendingCall pending = pendingCalls.computeIfAbsent(id, key -> new PendingCall(call));
+        PendingCall pending = pendingCalls.computeIfAbsent(id, key -> PendingCall.ofStored(call));
         if (results.digest(id).isPresent()) {
             pendingCalls.remove(id, pending);
             delivery.ack();

@@ -33,6 +33,12 @@ public final class TopicFrames {
     /** The request of a stopping node, answered behind the messages that wait for it. */
     public static final FrameType DRAIN = new FrameType(23, "topic drain");
 
+    // The steps by which a durable name moves.
+    public static final FrameType NAME_OFFER = new FrameType(106, "offer of a durable name");
+    public static final FrameType NAME_PAGE = new FrameType(107, "page of a durable name");
+    public static final FrameType NAME_TAKEN = new FrameType(108, "taken durable name");
+    public static final FrameType NAME_ADOPT = new FrameType(109, "adoption of a durable name");
+
     /** The time that a node has to answer a question. */
     public static final Duration ANSWER_TIME = Duration.ofSeconds(5);
 

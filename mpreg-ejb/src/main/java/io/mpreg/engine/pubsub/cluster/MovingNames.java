@@ -1,0 +1,266 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
+import io.mpreg.engine.pubsub.durable.DurableNames;
+import io.mpreg.engine.pubsub.durable.NameWatcher;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.wire.bin.BinaryReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Durable names that follow their subscribers from node to node. Whenever several nodes have a
+ * name, the one with the greatest {@link NameClaim} takes in the others:
+ *
+ * <ol>
+ *   <li>It pauses delivery and waits until all publishers send to it.
+ *   <li>The other node ends its listener, waits for the messages on their way, and offers its list.
+ *   <li>The taker stores the list, waits for the messages on their way, and drops those it has
+ *       twice.
+ *   <li>The other node removes the name.
+ * </ol>
+ *
+ * <p><b>Threads.</b> Thread-safe. One gathering of a name runs at a time.
+ */
+public final class MovingNames implements NameWatcher {
+    private static final System.Logger LOG = System.getLogger(MovingNames.class.getName());
+    private static final int ATTEMPTS = 3;
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(10);
+    private static final Duration HAND_OVER_TIME = Duration.ofSeconds(5);
+
+    private final TopicPeers peers;
+    private final DurableNames names;
+    private final Consumer<Subscriber> advertise;
+    private final NameOffers offers;
+    private final Map<String, NameClaim> claims = new ConcurrentHashMap<>();
+    private final Map<String, Map<Member, NameClaim>> rivals = new ConcurrentHashMap<>();
+
+    /** The latest gathering of each name that has one. */
+    private final Map<String, CompletableFuture<Integer>> gatherings = new ConcurrentHashMap<>();
+
+    private volatile boolean leaving;
+
+    MovingNames(TopicPeers peers, DurableNames names, Consumer<Subscriber> advertise) {
+        this.peers = peers;
+        this.names = names;
+        this.advertise = advertise;
+        this.offers = new NameOffers(peers, names, claims);
+        names.watch(this);
+        peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
+        peers.answer(TopicFrames.NAME_ADOPT, this::adopt);
+    }
+
+    /**
+     * Returns whether another node has a name, so that a subscriber here must {@link #gather} it.
+     */
+    public boolean isElsewhere(String name) {
+        return rivals.containsKey(name);
+    }
+
+    @Override
+    public void changed(String name, NameWatcher.Change change) {
+        if (change != NameWatcher.Change.DETACHED) {
+            offers.withdraw(name);
+        }
+        switch (change) {
+            case ATTACHED -> claim(name, true, peers.cluster.clock().next());
+            case DETACHED ->
+                    claim(
+                            name,
+                            false,
+                            Optional.ofNullable(claims.get(name)).map(NameClaim::time).orElse(0L));
+            case REMOVED -> {
+                claims.remove(name);
+                peers.cluster.catalog().remove(NameClaim.KIND, name);
+            }
+        }
+    }
+
+    private void claim(String name, boolean attached, long time) {
+        NameClaim claim = new NameClaim(attached, time, peers.self.node());
+        claims.put(name, claim);
+        peers.cluster.catalog().put(NameClaim.KIND, name, TopicFrames.body(claim::write));
+    }
+
+    private void claimed(Member member, String name, byte @Nullable [] value) {
+        Map<Member, NameClaim> all = new HashMap<>(rivals.getOrDefault(name, Map.of()));
+        if (value == null) {
+            all.remove(member);
+        } else {
+            all.put(member, NameClaim.read(TopicFrames.fields(value)));
+        }
+        if (all.isEmpty()) {
+            rivals.remove(name);
+        } else {
+            rivals.put(name, all);
+            review(name);
+        }
+    }
+
+    private void review(String name) {
+        if (!leaving && claims.containsKey(name) && isElsewhere(name)) {
+            var unused = gather(name);
+        }
+    }
+
+    /**
+     * Takes in the other copies of a name if this one wins, and resumes delivery. Completes with
+     * the number of replayed messages, and never fails.
+     */
+    public CompletableFuture<Integer> gather(String name) {
+        CompletableFuture<Integer> own = new CompletableFuture<>();
+        CompletableFuture<Integer> before =
+                Objects.requireNonNullElse(
+                        gatherings.put(name, own), CompletableFuture.completedFuture(0));
+        var unused =
+                before.thenComposeAsync(replayed -> next(name, replayed, ATTEMPTS), peers::execute)
+                        .thenAccept(
+                                replayed -> {
+                                    if (gatherings.remove(name, own)) {
+                                        names.with(name, same -> same)
+                                                .ifPresent(subscriber -> subscriber.pause(false));
+                                    }
+                                    own.complete(replayed);
+                                });
+        return own;
+    }
+
+    private CompletableFuture<Integer> next(String name, int replayed, int attempts) {
+        Subscriber target = names.with(name, same -> same).orElse(null);
+        NameClaim claim = claims.get(name);
+        Map<Member, NameClaim> others = rivals.getOrDefault(name, Map.of());
+        if (target == null
+                || claim == null
+                || others.isEmpty()
+                || !others.values().stream().allMatch(claim::beats)) {
+            return CompletableFuture.completedFuture(replayed);
+        }
+        target.pause(true);
+        return new NameFetch(peers, names, offers, name, target, others.keySet().iterator().next())
+                .run(claim)
+                .handleAsync(
+                        (now, failure) ->
+                                failure == null
+                                        ? next(name, now, attempts)
+                                        : failed(name, replayed, attempts - 1, failure),
+                        peers::execute)
+                .thenCompose(rest -> rest);
+    }
+
+    private CompletableFuture<Integer> failed(
+            String name, int replayed, int attempts, Throwable failure) {
+        if (attempts > 0 && !peers.shared.isClosed()) {
+            CompletableFuture<Void> paused = new CompletableFuture<>();
+            peers.later(PAUSE, () -> paused.complete(null));
+            return paused.thenCompose(later -> next(name, replayed, attempts));
+        }
+        if (peers.shared.events.warnings.allows()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "another node still has messages of durable name ''{0}''; this node keeps trying: {1}",
+                    LogText.of(DurableNames.plain(name)),
+                    LogText.of(Futures.unwrap(failure).getMessage()));
+        }
+        peers.later(LONG_PAUSE, () -> review(name));
+        return CompletableFuture.completedFuture(replayed);
+    }
+
+    /**
+     * Has other nodes adopt the names, so that they go on collecting. It blocks for a bounded time.
+     */
+    public void leave() {
+        List<Member> others = peers.others();
+        boolean first = !leaving;
+        leaving = true;
+        if (!first || others.isEmpty() || claims.isEmpty()) {
+            return;
+        }
+        // The heirs must know which names have just lost their listeners.
+        peers.await(peers.cluster.catalog().propagated());
+        List<CompletableFuture<byte[]>> adoptions = new ArrayList<>();
+        for (String name : claims.keySet()) {
+            // A rival collects already, and may be taking this copy.
+            Member heir =
+                    rivals.getOrDefault(name, Map.of()).keySet().stream()
+                            .findFirst()
+                            .orElse(others.get(Math.floorMod(name.hashCode(), others.size())));
+            names.with(name, subscriber -> describe(name, subscriber))
+                    .ifPresent(
+                            request ->
+                                    adoptions.add(
+                                            peers.cluster.ask(
+                                                    heir,
+                                                    Lane.BULK,
+                                                    TopicFrames.NAME_ADOPT,
+                                                    request,
+                                                    HAND_OVER_TIME)));
+        }
+        peers.await(CompletableFuture.allOf(adoptions.toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** Takes in names again after {@link #leave}. */
+    public void stay() {
+        leaving = false;
+        claims.keySet().forEach(this::review);
+    }
+
+    private static byte[] describe(String name, Subscriber subscriber) {
+        SubscriptionTerms terms = subscriber.terms();
+        return TopicFrames.body(
+                out -> {
+                    TopicFrames.writePatterns(out.text(name), terms.patterns().patterns());
+                    out.headers(new Headers(terms.filter()))
+                            .octet(subscriber.isPersistent() ? 1 : 0)
+                            .text(terms.onSlow().name())
+                            .text(Objects.requireNonNullElse(terms.coalesceBy(), ""));
+                });
+    }
+
+    private CompletableFuture<byte[]> adopt(BinaryReader in) {
+        if (leaving || peers.shared.isClosed()) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+        }
+        String name = in.text();
+        names.adopt(
+                name,
+                SubscriptionSpec.of(TopicFrames.readTexts(in).toArray(String[]::new))
+                        .durable(DurableNames.plain(name))
+                        .filter(in.headers().values())
+                        .persistent(in.octet() != 0)
+                        .onSlow(TopicFrames.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
+                        .keyHeader(in.text()));
+        names.with(
+                        name,
+                        subscriber -> {
+                            claim(name, !subscriber.isDetached(), peers.cluster.clock().next());
+                            return subscriber;
+                        })
+                .ifPresent(advertise);
+        return peers.cluster
+                .catalog()
+                .propagated()
+                .thenCompose(known -> gather(name))
+                .thenApply(replayed -> new byte[0]);
+    }
+}

@@ -1,0 +1,143 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.pubsub.buffer.MovedMessages;
+import io.mpreg.engine.pubsub.buffer.PersistentMessages;
+import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
+import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
+import io.mpreg.engine.pubsub.durable.DurableNames;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The taking side of one move of a durable name.
+ *
+ * <p><b>Threads.</b> The steps run one after another, on workers.
+ */
+final class NameFetch {
+    /** The wait for an offer, which waits for the other nodes in turn. */
+    private static final Duration OFFER_TIME = TopicFrames.ANSWER_TIME.multipliedBy(3);
+
+    private final TopicPeers peers;
+    private final DurableNames names;
+    private final NameOffers ownOffers;
+    private final String name;
+    private final Subscriber target;
+    private final @Nullable PersistentMessages persistence;
+    private final Member source;
+
+    /** The messages that are fetched and stored, but not merged. */
+    private final List<UnifiedMessage> fetched = new ArrayList<>();
+
+    private long offer;
+
+    NameFetch(
+            TopicPeers peers,
+            DurableNames names,
+            NameOffers ownOffers,
+            String name,
+            Subscriber target,
+            Member source) {
+        this.peers = peers;
+        this.names = names;
+        this.ownOffers = ownOffers;
+        this.name = name;
+        this.target = target;
+        this.persistence = target.persistence();
+        this.source = source;
+    }
+
+    /** Completes with the number of replayed messages, once the source has given up the name. */
+    CompletableFuture<Integer> run(NameClaim claim) {
+        byte[] request = TopicFrames.body(out -> claim.write(out.text(name)));
+        return peers.cluster
+                .catalog()
+                .propagated()
+                .thenCompose(
+                        known ->
+                                peers.cluster.ask(
+                                        source,
+                                        Lane.BULK,
+                                        TopicFrames.NAME_OFFER,
+                                        request,
+                                        OFFER_TIME))
+                .thenCompose(
+                        reply -> {
+                            offer = TopicFrames.fields(reply).number();
+                            return pages(0);
+                        })
+                .thenCompose(stored -> peers.arrived(TopicFrames.ANSWER_TIME))
+                .thenApplyAsync(
+                        arrived ->
+                                names.with(name, this::merge)
+                                        .orElseThrow(() -> NameOffers.changed(name)),
+                        peers::execute)
+                .whenComplete((replayed, failure) -> discard())
+                .thenCompose(
+                        replayed -> ask(TopicFrames.NAME_TAKEN, 0).thenApply(gone -> replayed));
+    }
+
+    private CompletableFuture<byte[]> ask(FrameType type, long position) {
+        return peers.ask(
+                source,
+                type,
+                TopicFrames.body(out -> out.text(name).number(offer).number(position)));
+    }
+
+    private CompletableFuture<Void> pages(long first) {
+        return ask(TopicFrames.NAME_PAGE, first).thenComposeAsync(this::received, peers::execute);
+    }
+
+    private CompletableFuture<Void> received(byte[] page) {
+        long now = peers.clock.millis();
+        RunReader run = new RunReader(page, 0, page.length, peers.names, now);
+        long behind = now - run.sentMillis();
+        int from = fetched.size();
+        run.read(
+                (message, sequence, assignment) -> fetched.add(message),
+                Math.abs(behind) <= MovedMessages.CLOCK_TOLERANCE_MILLIS ? 0 : behind,
+                Integer.MAX_VALUE);
+        CompletableFuture<Void> stored = store(fetched.subList(from, fetched.size()));
+        return run.position() == 0 ? stored : stored.thenCompose(done -> pages(run.position()));
+    }
+
+    /** Forces a page of a persistent name to disk, and then frees its payloads. */
+    private CompletableFuture<Void> store(List<UnifiedMessage> page) {
+        PersistentMessages disk = persistence;
+        if (disk == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<CompletableFuture<?>> forced = new ArrayList<>();
+        for (UnifiedMessage message : page) {
+            PersistentMessages.Write write = disk.save(message);
+            disk.adopt(message, write.ticket());
+            forced.add(write.saved());
+        }
+        return CompletableFuture.allOf(forced.toArray(CompletableFuture<?>[]::new))
+                .thenRunAsync(() -> page.replaceAll(disk::spill), peers::execute);
+    }
+
+    private int merge(Subscriber present) {
+        if (present != target || present.persistence() != persistence) {
+            throw NameOffers.changed(name);
+        }
+        ownOffers.withdraw(name);
+        int replayed = present.merge(fetched);
+        fetched.clear();
+        return replayed;
+    }
+
+    private void discard() {
+        if (persistence != null) {
+            fetched.forEach(persistence::release);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.mpreg.engine.pubsub.cluster;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.pubsub.buffer.PersistentMessages;
+import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
+import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
+import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.deliver.Subscriber;
+import io.mpreg.engine.pubsub.durable.DurableNames;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The giving side of a durable name's move. The name keeps its messages, and collects more, until
+ * the other node has stored them.
+ *
+ * <p><b>Threads.</b> Thread-safe. An offer is made and completed under the lock of the names.
+ */
+final class NameOffers {
+    private static final int PAGE_BYTES = 256 << 10;
+    private static final Duration LIFETIME = Duration.ofMinutes(2);
+
+    private record Offer(
+            long number, List<UnifiedMessage> messages, @Nullable PersistentMessages persistence) {}
+
+    private final TopicPeers peers;
+    private final DurableNames names;
+    private final Map<String, NameClaim> claims;
+    private final Map<String, Offer> offers = new ConcurrentHashMap<>();
+
+    /** Registers the handlers, which read this node's claims. */
+    NameOffers(TopicPeers peers, DurableNames names, Map<String, NameClaim> claims) {
+        this.peers = peers;
+        this.names = names;
+        this.claims = claims;
+        peers.answer(TopicFrames.NAME_OFFER, in -> offer(in.text(), NameClaim.read(in)));
+        peers.answer(
+                TopicFrames.NAME_PAGE,
+                in ->
+                        CompletableFuture.completedFuture(
+                                page(find(in.text(), in.number()), (int) in.number())));
+        peers.answer(TopicFrames.NAME_TAKEN, in -> taken(in.text(), in.number()));
+    }
+
+    /** Withdraws the offer of a name that has a new listener or other messages. */
+    void withdraw(String name) {
+        offers.remove(name);
+    }
+
+    private CompletableFuture<byte[]> offer(String name, NameClaim rival) {
+        names.with(name, subscriber -> giveWay(name, subscriber, rival));
+        return peers.arrived(TopicFrames.ANSWER_TIME)
+                .thenApplyAsync(
+                        arrived -> {
+                            long number =
+                                    names.with(
+                                                    name,
+                                                    subscriber ->
+                                                            list(
+                                                                    name,
+                                                                    giveWay(
+                                                                            name,
+                                                                            subscriber,
+                                                                            rival)))
+                                            .orElseThrow(() -> changed(name));
+                            return TopicFrames.body(out -> out.number(number));
+                        },
+                        peers::execute);
+    }
+
+    private Subscriber giveWay(String name, Subscriber subscriber, NameClaim rival) {
+        if (!rival.beats(claims.getOrDefault(name, rival))) {
+            throw changed(name);
+        }
+        names.displace(name, subscriber);
+        return subscriber;
+    }
+
+    private long list(String name, Subscriber subscriber) {
+        long number = peers.numbers.incrementAndGet();
+        List<UnifiedMessage> messages = subscriber.pending();
+        // A stopping node has emptied its buffers, but not its store.
+        peers.shared.checkOpen();
+        offers.put(name, new Offer(number, messages, subscriber.persistence()));
+        peers.later(
+                LIFETIME,
+                () ->
+                        offers.computeIfPresent(
+                                name, (same, offer) -> offer.number == number ? null : offer));
+        return number;
+    }
+
+    /** Returns a run whose position is the start of the next page; 0 after the last. */
+    private byte[] page(Offer offer, int first) {
+        RunWriter run = new RunWriter();
+        PersistentMessages persistence = offer.persistence;
+        int next = first;
+        while (next < offer.messages.size() && run.size() < PAGE_BYTES) {
+            UnifiedMessage message = offer.messages.get(next++);
+            Optional<UnifiedMessage> whole =
+                    persistence == null ? Optional.of(message) : persistence.peek(message);
+            whole.ifPresent(found -> run.message(found, RunWriter.NOT_RETAINED, Assignment.NONE));
+        }
+        return RunWriter.stamp(
+                run.finish(), peers.clock.millis(), next < offer.messages.size() ? next : 0);
+    }
+
+    private CompletableFuture<byte[]> taken(String name, long number) {
+        names.with(
+                        name,
+                        subscriber -> {
+                            Offer offer = find(name, number);
+                            names.remove(name, subscriber);
+                            return offer;
+                        })
+                .orElseThrow(() -> changed(name));
+        return peers.cluster.catalog().propagated().thenApply(known -> new byte[0]);
+    }
+
+    private Offer find(String name, long number) {
+        Offer offer = offers.get(name);
+        if (offer == null || offer.number != number) {
+            throw changed(name);
+        }
+        return offer;
+    }
+
+    static MpregException changed(String name) {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "durable name '" + DurableNames.plain(name) + "' has changed during its move");
+    }
+}

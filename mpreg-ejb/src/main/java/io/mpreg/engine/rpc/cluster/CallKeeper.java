@@ -1,0 +1,128 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.rpc.durable.CallQueues;
+import io.mpreg.engine.rpc.durable.CallServices;
+import io.mpreg.engine.rpc.durable.QueuedCalls;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The runner of the replicated requests, which is active on the node that leads their queue. Each
+ * term begins as a restart does, by reading the queues.
+ *
+ * <p><b>Threads.</b> Thread-safe. One review runs at a time, on a worker of the cluster.
+ */
+final class CallKeeper {
+    private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(1);
+
+    private record Term(Object id, QueuedCalls calls) {}
+
+    private final Cluster cluster;
+    private final QueueLeaders leaders;
+    private final CallServices services;
+    private final AtomicBoolean watching = new AtomicBoolean();
+    private final AtomicBoolean reviewing = new AtomicBoolean();
+    private final AtomicReference<@Nullable Term> term = new AtomicReference<>();
+    private @Nullable CallQueues queues;
+    private volatile String obstacle = "";
+    private volatile boolean closed;
+
+    CallKeeper(Cluster cluster, QueueLeaders leaders, CallServices services) {
+        this.cluster = cluster;
+        this.leaders = leaders;
+        this.services = services;
+        leaders.watch(this::changed);
+    }
+
+    private void changed(String queue) {
+        if (queue.equals(CallQueues.REPLICATED)) {
+            reviewSoon(1);
+            if (!watching.getAndSet(true)) {
+                watch();
+            }
+        }
+    }
+
+    /**
+     * Returns the requests, which this node serves.
+     *
+     * @param replicas the size in which to create missing queues; 1 for not at all
+     * @throws MpregException {@link ErrorCode#UNAVAILABLE} if it does not, or not yet
+     */
+    QueuedCalls calls(int replicas) {
+        Term now = term.get();
+        if (now != null && isCurrent(now)) {
+            return now.calls;
+        }
+        reviewSoon(replicas);
+        throw MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "node '"
+                        + cluster.self().node()
+                        + "' does not serve the replicated requests now"
+                        + obstacle);
+    }
+
+    private boolean isCurrent(Term one) {
+        return !closed && leaders.term(CallQueues.REPLICATED).equals(Optional.of(one.id));
+    }
+
+    private void watch() {
+        if (!closed) {
+            reviewSoon(1);
+            services.host().platform().timers().schedule(REVIEW_INTERVAL, this::watch);
+        }
+    }
+
+    private void reviewSoon(int replicas) {
+        if (!closed && reviewing.compareAndSet(false, true)) {
+            cluster.workers()
+                    .execute(
+                            () -> {
+                                try {
+                                    review(replicas);
+                                    obstacle = "";
+                                } catch (MpregException e) {
+                                    obstacle = ": " + e.getMessage();
+                                } finally {
+                                    reviewing.set(false);
+                                }
+                            });
+        }
+    }
+
+    private void review(int replicas) {
+        CallQueues pair = queues == null ? CallQueues.replicated(services) : queues;
+        queues = pair;
+        if (replicas > 1 && !leaders.isReplicated(CallQueues.REPLICATED)) {
+            pair.create(replicas);
+        }
+        endPastTerm();
+        Optional<Object> led = leaders.term(CallQueues.REPLICATED);
+        if (led.isPresent() && term.get() == null) {
+            QueuedCalls calls = new QueuedCalls(pair);
+            calls.open();
+            term.set(new Term(led.get(), calls));
+            endPastTerm();
+        }
+    }
+
+    private void endPastTerm() {
+        Term past = term.get();
+        if (past != null && !isCurrent(past) && term.compareAndSet(past, null)) {
+            past.calls.retire();
+        }
+    }
+
+    void close() {
+        closed = true;
+        endPastTerm();
+    }
+}

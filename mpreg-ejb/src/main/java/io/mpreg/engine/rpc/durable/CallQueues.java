@@ -1,0 +1,69 @@
+package io.mpreg.engine.rpc.durable;
+
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.rpc.spi.DurableSettings;
+import java.time.Duration;
+
+/**
+ * The two queues of durable requests: a request stays in the first until its result is in the
+ * second.
+ */
+public final class CallQueues {
+    /**
+     * The queue of a node's own requests. Its name decides whether new requests are replicated
+     * instead.
+     */
+    public static final String OWN = "mpreg.rpc.calls";
+
+    /** The queue of the replicated requests of all nodes. */
+    public static final String REPLICATED = "mpreg.rpc.replicated.calls";
+
+    /**
+     * More retries than fit into the maximum lifetime, so that only the lifetime ends a request.
+     */
+    private static final int MAX_RETRIES = 32_000;
+
+    private static final Duration ACK_TIMEOUT = Duration.ofMinutes(5);
+
+    final CallServices services;
+    final String calls;
+    final ResultStore results;
+    private final String resultQueue;
+
+    private CallQueues(CallServices services, String calls, String resultQueue, String account) {
+        this.services = services;
+        this.calls = calls;
+        this.resultQueue = resultQueue;
+        this.results = new ResultStore(services, resultQueue, account);
+    }
+
+    static CallQueues own(CallServices services) {
+        return new CallQueues(services, OWN, "mpreg.rpc.results", "rpc results");
+    }
+
+    public static CallQueues replicated(CallServices services) {
+        return new CallQueues(
+                services, REPLICATED, "mpreg.rpc.replicated.results", "rpc replicated results");
+    }
+
+    /** Creates the missing queues; it blocks. */
+    public void create(int replicas) {
+        DurableSettings settings = services.host().settings().durable();
+        services.queues()
+                .create(
+                        QueueSpec.builder(resultQueue)
+                                .maxDepth(settings.maxResults())
+                                .timeToLive(settings.resultTime())
+                                .deadLetter(false)
+                                .replicas(replicas)
+                                .build());
+        services.queues()
+                .create(
+                        QueueSpec.builder(calls)
+                                .maxDepth(settings.maxCalls())
+                                .maxRetries(MAX_RETRIES)
+                                .ackTimeout(ACK_TIMEOUT)
+                                .replicas(replicas)
+                                .build());
+    }
+}

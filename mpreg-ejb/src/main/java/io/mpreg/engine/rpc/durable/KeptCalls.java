@@ -1,0 +1,117 @@
+package io.mpreg.engine.rpc.durable;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The durable requests of a node. It validates new ones and passes them to its own queues, or to
+ * the replicated ones of its cluster.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class KeptCalls implements DurableCalls {
+    private final CallServices services;
+    private final QueuedCalls own;
+    private volatile CallStore store;
+
+    /**
+     * Resumes the requests stored before a restart. The queues exist only after the first durable
+     * request.
+     */
+    public KeptCalls(CallServices services) {
+        this.services = services;
+        own = new QueuedCalls(CallQueues.own(services));
+        store = own;
+        if (services.queues().info(CallQueues.OWN).isPresent()) {
+            own.createAndOpen();
+        }
+    }
+
+    public CallServices services() {
+        return services;
+    }
+
+    /** Returns the requests in this node's own queues. */
+    public QueuedCalls own() {
+        return own;
+    }
+
+    /** Returns the place for a request; this node's queues if they have it already. */
+    public CallStore storeOf(CallDraft draft) {
+        return own.has(draft.id()) ? own : store;
+    }
+
+    public void storeIn(CallStore replicated) {
+        store = replicated;
+    }
+
+    /** Validates and encodes a request. */
+    public CallDraft draft(
+            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
+        OpenRequests requests = services.requests();
+        Duration timeout = services.host().settings().timeoutOf(requests.withinDeadline(request));
+        Graph graph = requests.check(request, caller);
+        return new CallDraft(
+                StoredCall.of(
+                        request,
+                        requests.identify(request, caller),
+                        caller,
+                        services.host().platform().clock().millis(),
+                        publication),
+                graph,
+                caller,
+                timeout);
+    }
+
+    /** Decodes the draft of another node. */
+    public CallDraft draft(byte[] bytes) {
+        StoredCall call = StoredCall.read(Payload.json(bytes));
+        ClientContext node = services.own();
+        return new CallDraft(
+                call,
+                services.requests().check(call.request(), node),
+                new ClientContext(call.caller(), node.codec(), node.gate(), node.callbacks()),
+                services.host().settings().timeoutOf(call.request()));
+    }
+
+    @Override
+    public CompletableFuture<String> submit(
+            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
+        CallDraft draft = draft(request, caller, publication);
+        return storeOf(draft).submit(draft);
+    }
+
+    @Override
+    public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
+        CallDraft draft = draft(request, caller, Optional.empty());
+        return storeOf(draft).execute(draft);
+    }
+
+    @Override
+    public void check(RpcRequest request, ClientContext caller) {
+        own.check(draft(request, caller, Optional.empty()));
+    }
+
+    @Override
+    public Optional<RpcResult> result(String requestId, ClientContext caller) {
+        return own.result(requestId, caller);
+    }
+
+    @Override
+    public boolean cancel(String requestId, Permissions by) {
+        return own.cancel(requestId, by);
+    }
+
+    @Override
+    public void close() {
+        own.close();
+    }
+}
