@@ -1,6 +1,7 @@
 package io.mpreg.bench;
 
 import io.mpreg.bench.cache.CacheWorkload;
+import io.mpreg.bench.cache.ClusterCacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
 import io.mpreg.bench.federation.CutsWorkload;
 import io.mpreg.bench.federation.FederationWorkload;
@@ -109,6 +110,7 @@ public final class BenchCommand {
         workloads.put("scrape", new ScrapeWorkload(root));
         workloads.put("systems", new SystemsWorkload(root));
         workloads.put("cache", new CacheWorkload(root));
+        workloads.put("cluster-cache", new ClusterCacheWorkload(root));
         workloads.put("cluster", new ClusterWorkload(root));
         return workloads;
     }

@@ -345,6 +345,11 @@ public final class CacheEngine implements AutoCloseable {
         core.keys().leave();
     }
 
+    /** Takes back {@link #leave}. */
+    public void stay() {
+        core.keys().stay();
+    }
+
     @Override
     public void close() {
         core.close();

@@ -240,6 +240,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.replicas().stay();
         systems.queues().stay();
         systems.exchange().stay();
+        systems.cache().stay();
         sessions.resume();
     }
 

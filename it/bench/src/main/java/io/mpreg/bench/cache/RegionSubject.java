@@ -8,10 +8,14 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.CacheClients;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -32,13 +36,28 @@ final class RegionSubject implements CacheSubject {
 
     private final ThreadTimers timers = new ThreadTimers(RegionSubject::thread);
     private final ExecutorService workers = Executors.newFixedThreadPool(2, RegionSubject::thread);
+    private final Optional<Cluster> cluster;
     private final CacheEngine engine;
     private final CacheClients clients;
 
     RegionSubject(int capacity, boolean monitored) {
+        this(capacity, monitored, Optional.empty());
+    }
+
+    RegionSubject(int capacity, boolean monitored, Optional<Group> group) {
         NodeInfo node = new NodeInfo("bench", "bench", "0.1");
         Platform platform = new Platform(Clock.system(), timers, workers, RegionSubject::thread);
         UlidSource ulids = new UlidSource(Clock.system(), new Random());
+        MemoryBudget memory = MemoryBudget.unlimited();
+        cluster =
+                group.map(
+                        peers ->
+                                new Cluster(
+                                        ClusterSettings.defaults(),
+                                        "0.1",
+                                        peers,
+                                        platform,
+                                        memory));
         engine =
                 new CacheEngine(
                         CacheSettings.defaults(),
@@ -48,7 +67,13 @@ final class RegionSubject implements CacheSubject {
                         new UnifiedRouter(node),
                         monitored
                                 ? new NodeMonitor(MonitorSettings.defaults(), node, platform, ulids)
-                                : Monitor.OFF);
+                                : Monitor.OFF,
+                        cluster.map(
+                                members ->
+                                        CacheEngine.peers(
+                                                members, timers, memory, (name, value) -> {})),
+                        memory);
+        cluster.ifPresent(Cluster::start);
         clients =
                 engine.clients(
                         new ClientContext(
@@ -61,6 +86,10 @@ final class RegionSubject implements CacheSubject {
                         RegionSpec.defaults()
                                 .mode(RegionSpec.Mode.INVALIDATION)
                                 .maxEntries(capacity));
+    }
+
+    CacheClient region() {
+        return clients.region("bench");
     }
 
     private static Thread thread(Runnable task) {
@@ -91,6 +120,7 @@ final class RegionSubject implements CacheSubject {
     @Override
     public void close() {
         engine.close();
+        cluster.ifPresent(Cluster::close);
         timers.close();
         workers.shutdownNow();
     }

@@ -20,7 +20,7 @@ final class CacheFrames {
     static final FrameType FETCH = new FrameType(95, "cache fetch");
     static final FrameType PREPARE = new FrameType(96, "cache prepare");
     static final FrameType CONFIRM = new FrameType(97, "cache confirm");
-    static final FrameType GOODBYE = new FrameType(98, "cache goodbye");
+    static final FrameType VOTER = new FrameType(98, "cache voter");
 
     static final byte[] EMPTY = {};
 

@@ -78,9 +78,13 @@ public final class MemberCache implements KeyCoordination {
                         settings.checkTimeout().multipliedBy(2));
         timers.schedule(STARTING, () -> joined.complete(false));
         peers.onRequest(
-                CacheFrames.GOODBYE,
+                CacheFrames.VOTER,
                 (from, body) -> {
-                    electorate.resigned(from.toString());
+                    if (body[0] == 0) {
+                        electorate.resigned(from.toString());
+                    } else {
+                        electorate.joined(from.toString());
+                    }
                     return CompletableFuture.completedFuture(CacheFrames.EMPTY);
                 });
         peers.open(new PeerEvents(coordinators));
@@ -106,8 +110,6 @@ public final class MemberCache implements KeyCoordination {
         @Override
         public void joined(String peer) {
             electorate.joined(peer);
-            // This node votes again if it returns after a goodbye.
-            electorate.joined(peers.self());
         }
 
         @Override
@@ -198,19 +200,21 @@ public final class MemberCache implements KeyCoordination {
 
     @Override
     public void leave() {
-        CompletableFuture<Void> heard =
-                CompletableFuture.allOf(
+        peers.cluster().await(announce(false));
+    }
+
+    @Override
+    public void stay() {
+        var unused = announce(true);
+    }
+
+    private CompletableFuture<Void> announce(boolean votes) {
+        byte[] body = {(byte) (votes ? 1 : 0)};
+        return CompletableFuture.allOf(
                         peers.all().stream()
-                                .map(
-                                        node ->
-                                                peers.ask(
-                                                                node,
-                                                                CacheFrames.GOODBYE,
-                                                                CacheFrames.EMPTY,
-                                                                GOODBYE_TIME)
-                                                        .exceptionally(silent -> CacheFrames.EMPTY))
-                                .toArray(CompletableFuture<?>[]::new));
-        peers.cluster().await(heard);
+                                .map(node -> peers.ask(node, CacheFrames.VOTER, body, GOODBYE_TIME))
+                                .toArray(CompletableFuture<?>[]::new))
+                .exceptionally(silent -> null);
     }
 
     @Override

@@ -56,6 +56,9 @@ public interface KeyCoordination {
      */
     default void leave() {}
 
+    /** Counts for majorities again after {@link #leave}. */
+    default void stay() {}
+
     /** Ends all waits for other nodes. */
     default void close() {}
 }

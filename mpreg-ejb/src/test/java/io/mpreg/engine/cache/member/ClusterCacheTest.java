@@ -263,6 +263,9 @@ class ClusterCacheTest {
     @Test
     void aMinorityRefusesUntilTheQuorumTimeHasPassed() {
         replicate();
+        nodes.node("c").prepareToLeave();
+        nodes.node("c").stay();
+        pass(10);
         nodes.network().isolate("c");
         assertThat(increment("a")).isEqualTo(1);
         assertThatThrownBy(() -> increment("c"))
@@ -273,7 +276,7 @@ class ClusterCacheTest {
         assertThat(increment("c")).isEqualTo(2);
         nodes.kill("a");
         nodes.kill("b");
-        pass(305_000);
+        pass(302_000);
         assertThat(increment("c")).isEqualTo(3);
     }
 

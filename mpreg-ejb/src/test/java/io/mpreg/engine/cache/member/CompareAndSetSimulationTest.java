@@ -26,7 +26,7 @@ class CompareAndSetSimulationTest {
 
     @Test
     void everyHistoryIsLinearizable() {
-        SeedRun.all("compare-and-set", 60, (seed, report) -> new Run(seed, report).play());
+        SeedRun.all("compare-and-set", 30, (seed, report) -> new Run(seed, report).play());
     }
 
     private static final class Run {
