@@ -82,7 +82,8 @@ public final class DataSources {
         };
     }
 
-    private static boolean readsCrossing(Permissions reader, Map<String, String> details) {
+    /** Returns whether a caller may know the name in the details of a federation event. */
+    public static boolean readsCrossing(Permissions reader, Map<String, String> details) {
         String name = details.getOrDefault("name", "");
         return switch (details.getOrDefault("kind", "")) {
             case "PUBSUB" -> reader.allows(Action.SUBSCRIBE, name);

@@ -33,6 +33,7 @@ final class PairFinder {
                     "message.published",
                     "queue.enqueued",
                     "queue.forwarded",
+                    "federation.forwarded",
                     "rpc.started",
                     "cache.put",
                     "cache.hit",
@@ -44,6 +45,7 @@ final class PairFinder {
                     "message.delivered",
                     "queue.delivered",
                     "queue.received",
+                    "federation.received",
                     "rpc.command.started",
                     "rpc.function.started");
     private static final Set<String> HANDLER_ENDS =
@@ -53,7 +55,7 @@ final class PairFinder {
                     "rpc.command.completed",
                     "rpc.command.failed");
     private static final Set<String> OUTCOMES =
-            Set.of("rpc.completed", "queue.dead_lettered", "message.dropped");
+            Set.of("rpc.completed", "queue.dead_lettered", "message.dropped", "federation.dropped");
 
     private final EventRing ring;
     private final Interactions interactions;
@@ -107,10 +109,10 @@ final class PairFinder {
         }
     }
 
-    /* An id that was handed on is text. A queue's copy of a publication keeps the message id. */
+    /* An id that was handed on is text. Another system's copy of a publication keeps the message id. */
     private static boolean mayHaveCause(Event event) {
         return (event.correlationId() instanceof String
-                        || (event.system() == MpregSystem.QUEUE && event.topic() != null))
+                        || (event.system() != MpregSystem.PUBSUB && event.topic() != null))
                 && (!event.success() || OPERATIONS.contains(event.type()));
     }
 
@@ -146,7 +148,9 @@ final class PairFinder {
             Event event = recorded.event();
             // Events with a target count themselves, and the node's own queues belong to other
             // systems.
+            // A forwarded send is counted on its sender's node.
             if (event.target() != null
+                    || event.details().containsKey("forwarded")
                     || event.details()
                             .getOrDefault("queue", "")
                             .startsWith(TopicName.CONTROL_PREFIX)) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.query;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.DataSources;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Event;
@@ -35,10 +36,9 @@ final class Visibility {
             case CACHE ->
                     reader.reads(Action.CACHE_READ, event.trackingId().toString().split(":", 2)[0]);
             case PUBSUB -> topic != null && readsTopic(reader, topic);
-            case FEDERATION, TRANSPORT ->
-                    reader.oversees()
-                            && (topic == null || readsTopic(reader, topic))
-                            && (function == null || reader.seesFunction(function));
+            case FEDERATION ->
+                    reader.oversees() && DataSources.readsCrossing(reader, event.details());
+            case TRANSPORT -> reader.oversees();
         };
     }
 

@@ -63,7 +63,7 @@ class TelemetryExportTest {
                             a.cache("prices").put("k", 1);
                             throw MpregRequestException.field("k", "unknown");
                         });
-        a.queues()
+        b.queues()
                 .consume(
                         ConsumerSpec.of("jobs"),
                         Integer.class,
@@ -78,7 +78,7 @@ class TelemetryExportTest {
                         message ->
                                 inSpan(
                                         "listener",
-                                        () -> a.queues().sendAsync("jobs", QueueMessage.of(1))));
+                                        () -> b.queues().sendAsync("jobs", QueueMessage.of(1))));
         nodes.advance(Duration.ofSeconds(1));
     }
 
@@ -88,10 +88,10 @@ class TelemetryExportTest {
         sdk.close();
     }
 
+    @SuppressWarnings("try") // the scope only needs closing
     private void inSpan(String name, Runnable action) {
         Span span = sdk.getTracer("application").spanBuilder(name).startSpan();
-        Scope scope = span.makeCurrent();
-        try (scope) {
+        try (Scope unused = span.makeCurrent()) {
             action.run();
         } finally {
             span.end();

@@ -4,7 +4,9 @@ import static io.mpreg.engine.node.WireJson.list;
 import static io.mpreg.engine.node.WireJson.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.MpregSystem;
 import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.monitor.Event;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -74,6 +76,7 @@ class MonitorPermissionsTest {
         ask(ann, "rpc.register", "'function':'f'");
         ann.ask("rpc.call", "'commands':[{'name':'a','function':'f'}]");
         for (String name : List.of("open", "secret")) {
+            ask(ann, "queue.create", "'queue':'" + name + "'");
             ask(ann, "publish", "'topic':'" + name + "'");
             ask(ann, "queue.send", "'payload':1,'queue':'" + name + "'");
             ask(ann, "cache.put", "'key':'k','value':1,'region':'" + name + "'");
@@ -129,5 +132,33 @@ class MonitorPermissionsTest {
         assertThat(ask(bob, "transport.requests", session)).containsEntry("code", "MPREG-1403");
         assertThat(ask(viewer, "transport.requests", "'session':'s-0'"))
                 .containsEntry("code", "MPREG-1404");
+    }
+
+    @Test
+    void aTransferToAnotherClusterIsAsSecretAsItsName() {
+        for (String kind : List.of("PUBSUB", "QUEUE", "CACHE")) {
+            for (String name : List.of("open", "secret")) {
+                nodes.node("a")
+                        .monitor()
+                        .record(
+                                new Event(
+                                        "m",
+                                        "m",
+                                        "federation.forwarded",
+                                        MpregSystem.FEDERATION,
+                                        null,
+                                        null,
+                                        0,
+                                        true,
+                                        Map.of("kind", kind, "name", name)));
+            }
+        }
+        WirePeer limited = connect("b", "bob", "mpreg-viewer");
+
+        assertThat(list(ask(limited, "monitor.search", "'system':'federation'"), "events"))
+                .hasSize(3)
+                .asString()
+                .doesNotContain("secret");
+        assertThat(list(ask(limited, "monitor.timeline", "'trackingId':'m'"), "events")).hasSize(3);
     }
 }

@@ -293,4 +293,52 @@ class ClusterMonitorTest {
                 .extracting(Alert::type, Alert::subject)
                 .containsExactly(tuple("queue_age", "idle"));
     }
+
+    @Test
+    void aChainThroughTheQueueOfAnotherNodeIsCompleteAndCountedOnce() {
+        MpregClient a = nodes.client("a");
+        MpregClient b = nodes.client("b");
+        MpregClient c = nodes.client("c");
+        nodes.blocking(() -> a.queues().create(QueueSpec.named("jobs")));
+        a.rpc()
+                .register(
+                        FunctionSpec.named("tax"),
+                        call -> {
+                            a.cache("taxes").put("k", 1);
+                            return 1;
+                        });
+        c.queues()
+                .consume(
+                        ConsumerSpec.of("jobs"),
+                        Integer.class,
+                        delivery -> c.rpc().callAsync("tax").thenRun(delivery::ack));
+        b.topics()
+                .subscribe(
+                        "orders",
+                        Integer.class,
+                        message -> b.queues().sendAsync("jobs", QueueMessage.of(1)));
+        settle();
+        String correlation = a.topics().publish("orders", 1).correlationId();
+        settle();
+
+        assertThat(b.monitor().timelineOfCorrelation(correlation))
+                .extracting(event -> event.node() + " " + event.type())
+                .containsExactly(
+                        "a message.published",
+                        "b message.delivered",
+                        "b queue.forwarded",
+                        "a queue.enqueued",
+                        "a queue.delivered",
+                        "c queue.received",
+                        "c rpc.started",
+                        "c rpc.command.started",
+                        "a rpc.function.started",
+                        "a cache.put",
+                        "c rpc.command.completed",
+                        "c rpc.completed",
+                        "a queue.acknowledged");
+        assertThat(b.monitor().pairs().items())
+                .extracting(pair -> pair.from() + ">" + pair.to() + pair.count())
+                .containsExactly("RPC>CACHE1", "PUBSUB>QUEUE1", "QUEUE>RPC1");
+    }
 }

@@ -134,7 +134,15 @@ public final class QueueEvents {
                     message.content());
             return;
         }
-        record("queue.enqueued", id, message.content(), 0, true, topics.details);
+        String sender = message.origin().node();
+        boolean own = sender.isEmpty() || sender.equals(shared.node.node());
+        record(
+                "queue.enqueued",
+                id,
+                message.content(),
+                0,
+                true,
+                own ? topics.details : topics.forwardedDetails);
         trace(Spans.Step.SEND, topics, message.content(), 0, true);
         publish(topics, topics.enqueued, id, message.content(), 0, Map.of());
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 final class QueueTopics {
     final String queue;
     final Map<String, String> details;
+    final Map<String, String> forwardedDetails;
     final TopicName enqueued;
     final TopicName processing;
     final TopicName completed;
@@ -22,6 +23,7 @@ final class QueueTopics {
         this.queue = queue;
         this.parking = queue.startsWith(OwnerSettings.PARKED);
         this.details = Map.of("queue", queue);
+        this.forwardedDetails = Map.of("queue", queue, "forwarded", "true");
         this.enqueued = Taxonomy.QUEUE_ENQUEUED.topic(queue);
         this.processing = Taxonomy.QUEUE_PROCESSING.topic(queue);
         this.completed = Taxonomy.QUEUE_COMPLETED.topic(queue);

@@ -1,0 +1,47 @@
+package io.mpreg.engine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.time.VirtualTime;
+import io.mpreg.engine.transport.CircuitBreaker;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The keys that turn off the tracking of connections. */
+class LinkSwitchesTest {
+
+    @Test
+    void withoutHealthAndHistoryARequestLeavesNoTrace(@TempDir Path data) {
+        try (RuledNode node =
+                new RuledNode(data, "transport.health=false", "transport.request-history=0")) {
+            WirePeer peer = node.connect("vera", "mpreg-viewer");
+            peer.ok("latest", "'pattern':'a'");
+            assertThat(peer.ok("transport.requests", "")).containsEntry("requests", List.of());
+            assertThat(peer.ok("transport.breakers", "")).asString().contains("operations=0");
+        }
+    }
+
+    @Test
+    void failuresDoNotOpenABreakerThatIsOff(@TempDir Path data) {
+        Map<String, String> keys =
+                Map.of("mpreg.transport.breaker", "false", "mpreg.node.data-dir", data.toString());
+        CircuitBreaker breaker =
+                new CircuitBreaker(
+                        NodeConfiguration.read(
+                                        key -> Optional.ofNullable(keys.get(key)), keys.keySet())
+                                .node()
+                                .session()
+                                .links()
+                                .breaker(),
+                        new VirtualTime());
+        for (int i = 0; i < 100; i++) {
+            breaker.failed();
+        }
+        assertThat(breaker.allows()).isTrue();
+    }
+}
