@@ -16,6 +16,7 @@ public final class Annotations {
     private Annotations() {}
 
     /** Returns the annotation of a type; null if the element has none. */
+    @SuppressWarnings("GetClassOnAnnotation") // the JDK's own proxies have every member
     public static <A extends Annotation> @Nullable A read(Annotated element, Class<A> type) {
         A found = element.getAnnotation(type);
         return found == null || Proxy.isProxyClass(found.getClass())
