@@ -44,7 +44,8 @@ import java.util.Optional;
  *     request no longer runs
  * @param transactions whether an injected client submits it within the caller's transaction; empty
  *     for the client's mode
- * @param progressOptions the topic, pace and data of the events, if progress is on
+ * @param progressOptions the topic, pace and data of the events; any but the defaults turn progress
+ *     on
  * @param headers the context for its functions, such as {@link Headers#TRACE_PARENT}
  * @since 0.1
  */
@@ -122,6 +123,7 @@ public record RpcRequest(
         Objects.requireNonNull(transactions, "transactions");
         Objects.requireNonNull(progressOptions, "progressOptions");
         Objects.requireNonNull(headers, "headers");
+        progress |= !progressOptions.equals(ProgressOptions.DEFAULTS);
     }
 
     /** Creates a request without progress options and headers. */
@@ -271,15 +273,16 @@ public record RpcRequest(
      * Returns a copy with progress events, such as {@code mpreg.rpc.command.*.*}, turned on or off.
      */
     public RpcRequest progress(boolean published) {
-        return with(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                published,
-                delivery);
+        return (published ? this : progress(ProgressOptions.DEFAULTS))
+                .with(
+                        commands,
+                        requestId,
+                        correlationId,
+                        timeout,
+                        intermediate,
+                        summary,
+                        published,
+                        delivery);
     }
 
     /** Returns a copy with another guarantee. */
