@@ -112,6 +112,8 @@ export const controlTopics = Object.freeze({
   cacheFederationSync: template("mpreg.cache.federation.sync.{source}.{target}"),
   clusterJoin: template("mpreg.federation.cluster.{cluster_id}.join"),
   clusterLeave: template("mpreg.federation.cluster.{cluster_id}.leave"),
+  clusterSync: template("mpreg.federation.cluster.{cluster_id}.sync"),
+  clusterCache: template("mpreg.federation.cluster.{cluster_id}.cache.{region%}"),
   federationForward: template("mpreg.federation.forward.{target_cluster}.#"),
   gossipMembership: template("mpreg.gossip.membership.{change}.{node}"),
   monitoringAlert: template("mpreg.monitoring.alert.{severity}.{type}"),

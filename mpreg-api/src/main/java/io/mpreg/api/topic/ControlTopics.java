@@ -106,6 +106,13 @@ public final class ControlTopics {
     /** <code>mpreg.federation.cluster.{cluster_id}.leave</code>. */
     public static final One CLUSTER_LEAVE = new One("mpreg.federation.cluster.{cluster_id}.leave");
 
+    /** <code>mpreg.federation.cluster.{cluster_id}.sync</code>. */
+    public static final One CLUSTER_SYNC = new One("mpreg.federation.cluster.{cluster_id}.sync");
+
+    /** <code>mpreg.federation.cluster.{cluster_id}.cache.{region}</code>. */
+    public static final Two CLUSTER_CACHE =
+            new Two("mpreg.federation.cluster.{cluster_id}.cache.{region%}");
+
     /** <code>mpreg.federation.forward.{target_cluster}.#</code>. */
     public static final One FEDERATION_FORWARD =
             new One("mpreg.federation.forward.{target_cluster}.#");
@@ -153,6 +160,8 @@ public final class ControlTopics {
         public static final String CACHE_FEDERATION_SYNC = "mpreg.cache.federation.sync.*.*";
         public static final String CLUSTER_JOIN = "mpreg.federation.cluster.*.join";
         public static final String CLUSTER_LEAVE = "mpreg.federation.cluster.*.leave";
+        public static final String CLUSTER_SYNC = "mpreg.federation.cluster.*.sync";
+        public static final String CLUSTER_CACHE = "mpreg.federation.cluster.*.cache.*";
         public static final String FEDERATION_FORWARD = "mpreg.federation.forward.*.#";
         public static final String GOSSIP_MEMBERSHIP = "mpreg.gossip.membership.*.*";
         public static final String MONITORING_ALERT = "mpreg.monitoring.alert.*.*";

@@ -105,10 +105,10 @@ class ProgressTest {
         int before = fixture.wallClockReads.get();
         fixture.run(request());
         assertThat(fixture.wallClockReads)
-                .as("every message asks for the date twice")
-                .hasValue(before);
+                .as("every message asks for the date twice, and the view of a finished graph once")
+                .hasValue(before + 1);
         fixture.run(request().progress(true));
-        assertThat(fixture.wallClockReads).hasValue(before + 2 * heard.size());
+        assertThat(fixture.wallClockReads).hasValue(before + 2 + 2 * heard.size());
         assertThat(heard).hasSize(9);
     }
 
