@@ -11,7 +11,6 @@ import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
@@ -21,7 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -248,18 +247,18 @@ class LinkQueueTest extends FederationFixture {
                                         List.of(QUAKES)))
                         .topics();
         List<Integer> atC = subscribe("c", "quakes.#");
-        Function<Integer, PublishReceipt> publish =
+        Consumer<Integer> publish =
                 acks ->
                         world.await(
                                 a.publishAsync(
                                         sure(acks).guarantee(Guarantee.QUORUM).requiredAcks(acks)));
 
-        publish.apply(3);
+        publish.accept(3);
         assertThat(atC).containsExactly(3);
-        assertFails(ErrorCode.BAD_REQUEST, "weight is 3", () -> publish.apply(4));
+        assertFails(ErrorCode.BAD_REQUEST, "weight is 3", () -> publish.accept(4));
         world.cut("b", "c");
-        publish.apply(2);
-        assertFails(ErrorCode.TIMED_OUT, "[b] have acknowledged", () -> publish.apply(3));
+        publish.accept(2);
+        assertFails(ErrorCode.TIMED_OUT, "[b] have acknowledged", () -> publish.accept(3));
         world.heal();
         world.until(() -> atC.equals(List.of(3, 2, 3)));
     }

@@ -71,7 +71,7 @@ public final class FederationHost {
 
     /** Returns a random number of 38 bits, shifted so that it can be counted up. */
     public long newSeries() {
-        return (node.ulids().next().low() * 0x9E3779B97F4A7C15L >>> 26) << 24;
+        return ((node.ulids().next().low() * 0x9E3779B97F4A7C15L) >>> 26) << 24;
     }
 
     /** Returns a queue client of the node itself. */

@@ -34,7 +34,8 @@ public interface QueueExport {
      * Chooses the clusters of a send.
      *
      * @param servedHere whether this cluster has the queue, or a binding for the topic
-     * @throws MpregException if no rule lets it go to the cluster that its header names
+     * @throws io.mpreg.api.MpregException if no rule lets it go to the cluster that its header
+     *     names
      */
     Diversion divert(
             Caller sender,
