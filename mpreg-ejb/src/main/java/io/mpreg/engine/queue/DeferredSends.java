@@ -15,7 +15,6 @@ import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
-import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.topic.TopicName;

@@ -9,7 +9,6 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueEvents;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.Optional;

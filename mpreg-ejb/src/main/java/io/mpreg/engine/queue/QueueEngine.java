@@ -33,7 +33,6 @@ import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
-import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.ReplicaSettings;

@@ -79,6 +79,14 @@ public final class UnifiedRouter implements Router {
         early = null;
     }
 
+    /**
+     * An observer of the interests of all nodes. It is called on any thread, and must not block.
+     */
+    @FunctionalInterface
+    public interface InterestObserver {
+        void changed(TopicPattern pattern, Interest interest, boolean added);
+    }
+
     /** Sets the observer of all later registrations. */
     public void observe(InterestObserver of) {
         observer = of;

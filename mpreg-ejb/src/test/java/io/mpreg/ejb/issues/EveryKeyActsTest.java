@@ -141,7 +141,7 @@ class EveryKeyActsTest {
     void exactlyTheKeysDocumentedAsWithoutEffectGetANotice() throws IOException {
         String section =
                 Files.readString(Path.of("../docs/reference/configuration.md"))
-                        .split("## Reserved keys")[1]
+                        .split("## Keys that need federation")[1]
                         .split("## ")[0];
         NodeConfiguration usual = read(Map.of());
         for (String key : usual.keys()) {

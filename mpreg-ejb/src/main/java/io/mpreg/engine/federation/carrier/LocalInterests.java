@@ -3,8 +3,8 @@ package io.mpreg.engine.federation.carrier;
 import io.mpreg.engine.federation.core.FederationEvents;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.route.InterestObserver;
 import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.topic.PatternSummary;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -18,13 +18,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class LocalInterests implements InterestObserver {
+public final class LocalInterests implements UnifiedRouter.InterestObserver {
 
     /** The number of patterns beyond which a summary is generalised. */
     private static final int EXACT_PATTERNS = 5_000;
 
     private static final TopicPattern FORWARD_EVENTS =
-            TopicPattern.of(FederationEvents.FORWARD + '#');
+            TopicPattern.of(FederationEvents.FORWARD + "#");
 
     private final Set<TopicPattern> topics = new TreeSet<>();
     private final Set<TopicPattern> bindings = new TreeSet<>();

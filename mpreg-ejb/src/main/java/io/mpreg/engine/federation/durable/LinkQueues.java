@@ -23,7 +23,7 @@ import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.federation.rule.ExportTable;
 import io.mpreg.engine.monitor.Activity;
-import io.mpreg.engine.queue.spi.QueueExport;
+import io.mpreg.engine.queue.QueueExport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

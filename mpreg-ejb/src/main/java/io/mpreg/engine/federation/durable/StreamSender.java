@@ -62,7 +62,7 @@ final class StreamSender {
     private final Runnable onDeleted;
     private final QueueClient queues;
     private final Deque<Delivery<Payload>> unsent = new ArrayDeque<>();
-    private final Deque<Delivery<Payload>> sent = new LinkedBlockingDeque<>();
+    private final Deque<Delivery<Payload>> sent = new LinkedBlockingDeque<>(WINDOW);
 
     private @Nullable Registration consumer;
     private int prefetch = WINDOW;

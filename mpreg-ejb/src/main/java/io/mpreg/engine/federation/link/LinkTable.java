@@ -10,10 +10,8 @@ import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.graph.ClusterGraph;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.transport.spi.Channel;
@@ -207,7 +205,7 @@ public final class LinkTable {
 
     /** Completes a handshake, or throws the reason for its refusal. */
     void greeted(LinkConnection socket, String cluster, String node) {
-        checkIdentity(socket, cluster);
+        new LinkAdmission(host).check(socket, cluster);
         if (dialler == null) {
             throw standby();
         }
@@ -254,36 +252,6 @@ public final class LinkTable {
         owner.graphChanged();
     }
 
-    private void checkIdentity(LinkConnection socket, String cluster) {
-        FederationSettings settings = host.settings;
-        String expected = settings.terms(cluster).principal();
-        if (cluster.equals(host.self)) {
-            throw forbidden(cluster, "that is its own name; give each cluster its own id");
-        }
-        if (!socket.dialled.isEmpty()) {
-            if (!socket.dialled.equals(cluster)) {
-                throw forbidden(
-                        cluster, "its URL is configured for cluster '" + socket.dialled + "'");
-            }
-        } else if (settings.mode() == FederationMode.STRICT_ISOLATION) {
-            throw forbidden(cluster, "mpreg.federation.mode is STRICT_ISOLATION");
-        } else if (settings.mode() == FederationMode.EXPLICIT_BRIDGING
-                && !settings.links().containsKey(cluster)) {
-            throw forbidden(
-                    cluster,
-                    "no link to it is configured (mpreg.federation.link." + cluster + ".*)");
-        } else if (!socket.principal.equals(expected)
-                && !(expected.isEmpty() && socket.principal.equals(cluster))) {
-            throw forbidden(
-                    cluster,
-                    "the user '"
-                            + LogText.of(socket.principal)
-                            + "' may not claim that name (mpreg.federation.link."
-                            + cluster
-                            + ".principal)");
-        }
-    }
-
     private Slot slot(String cluster) {
         if (!slots.containsKey(cluster)) {
             if (slots.size() >= MAX_LINKS + host.settings.links().size()) {
@@ -301,12 +269,6 @@ public final class LinkTable {
                     cluster);
         }
         return slots.computeIfAbsent(cluster, name -> new Slot());
-    }
-
-    private MpregException forbidden(String cluster, String reason) {
-        return MpregException.of(
-                ErrorCode.FORBIDDEN,
-                "cluster '" + host.self + "' refuses cluster '" + cluster + "': " + reason);
     }
 
     private MpregException standby() {

@@ -1,10 +1,11 @@
-package io.mpreg.engine.queue.spi;
+package io.mpreg.engine.queue;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.spi.MessageContent;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
