@@ -145,13 +145,20 @@ public final class DeferredSends {
         return client(context).checkSendVia(message, strategy);
     }
 
+    /* The node's own queues do not depend on a default that is meant for applications. */
+    private QueueMessage withDefaults(String queue, QueueMessage message) {
+        return queue.startsWith(TopicName.CONTROL_PREFIX)
+                ? message
+                : shared.settings.sends().applyTo(message);
+    }
+
     private LocalQueues client(ClientContext context) {
         return new LocalQueues(engine, shared, topics, context, true);
     }
 
     /** Reserves room for a message that has been checked. */
     public Reservation reserveCopy(String queue, QueueMessage given) {
-        QueueMessage message = shared.settings.sends().applyTo(given);
+        QueueMessage message = withDefaults(queue, given);
         SendTerms.of(message, shared);
         Reservation reservation = new Reservation(queue, message, false);
         // A FIRE_AND_FORGET message never waits in the queue.
@@ -202,8 +209,7 @@ public final class DeferredSends {
 
     /** Reserves room after a restart, even beyond the limits. */
     public Reservation restore(String queue, QueueMessage message) {
-        Reservation reservation =
-                new Reservation(queue, shared.settings.sends().applyTo(message), true);
+        Reservation reservation = new Reservation(queue, withDefaults(queue, message), true);
         return reservation.take(engine.find(queue), reservation.content.size(), true);
     }
 

@@ -51,6 +51,8 @@ class EveryKeyActsTest {
                     "OS",
                     "DISK",
                     "DROP",
+                    "EXACTLY_ONCE",
+                    "ROUND_ROBIN",
                     "DROP_NEWEST",
                     "HIGHEST_QUALITY",
                     "REPLICATED",

@@ -4,6 +4,7 @@ import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.QueueCounters.EventRate;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;

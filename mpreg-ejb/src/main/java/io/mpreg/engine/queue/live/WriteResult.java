@@ -1,7 +1,8 @@
-package io.mpreg.engine.queue.spi;
+package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.queue.spi.QueueStore;
 import java.util.concurrent.CompletableFuture;
 
 /**
