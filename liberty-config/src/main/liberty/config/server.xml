@@ -27,6 +27,12 @@
   <webContainer upgradewritetimeout="10000"/>
   <variable name="mpreg.transport.streams" defaultValue="true"/>
 
+  <!-- A link to another cluster, and a rule for the traffic that may leave (docs/how-to/federation.md):
+  <variable name="mpreg.node.cluster" value="eu"/>
+  <variable name="mpreg.federation.link.us" value="wss://us.example:9443"/>
+  <variable name="mpreg.federation.rule.strong" value="quake.*.strong to=us"/>
+  -->
+
   <!-- The API, loaded once for MPREG and for every application that names this library. -->
   <library id="mpreg">
     <fileset dir="${server.config.dir}/mpreg" includes="*.jar"/>

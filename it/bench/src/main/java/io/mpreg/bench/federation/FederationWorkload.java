@@ -133,6 +133,10 @@ public final class FederationWorkload implements Workload {
                         () -> due + " deliveries, and got " + delivered,
                         () -> delivered.sum() >= due);
             }
+            if (link.bytes() == linkBefore) {
+                throw new IllegalStateException(
+                        "the link has bypassed the proxy that counts its bytes");
+            }
             Series linkBytes = Series.of((link.bytes() - linkBefore) / (double) messages);
             Series directBytes = Series.of((direct.bytes() - directBefore) / (double) messages);
             LinkStatus after = settled(publisher);

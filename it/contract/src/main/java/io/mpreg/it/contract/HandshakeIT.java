@@ -3,10 +3,13 @@ package io.mpreg.it.contract;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.federation.FederationStatus;
+import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -22,9 +25,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -44,8 +49,26 @@ public class HandshakeIT {
                             .encodeToString("ann:ann-secret".getBytes(StandardCharsets.UTF_8));
 
     @Deployment(name = "mpreg", order = 1, testable = false)
-    public static EnterpriseArchive mpreg() {
-        return Artefacts.configured("mpreg.transport.secured=true\n");
+    public static EnterpriseArchive mpreg() throws Exception {
+        Path token = Files.writeString(Files.createTempFile("mpreg", ".token"), gatewayToken());
+        token.toFile().deleteOnExit();
+        // The gateway dials its own server, once at a wrong path.
+        return Artefacts.configured(
+                String.join(
+                        "\n",
+                        "mpreg.transport.secured=true",
+                        "mpreg.federation.link.dead=" + Node.https() + "/mpreg/nowhere",
+                        "mpreg.federation.link.mirror=" + Node.https(),
+                        "mpreg.federation.link.mirror.token-file=" + token,
+                        "mpreg.federation.trust-store=" + TestKeys.file("clients.p12"),
+                        "mpreg.federation.store-password-file=" + TestKeys.file("password")));
+    }
+
+    private static String gatewayToken() throws Exception {
+        return TestKeys.tokenOf(
+                "mirror",
+                List.of("mpreg-federation"),
+                OptionalLong.of(Instant.now().plusSeconds(3_600).getEpochSecond()));
     }
 
     @Deployment(name = "token", order = 2, testable = false)
@@ -138,6 +161,25 @@ public class HandshakeIT {
                 MpregClients.connect(options.patience(Duration.ofSeconds(1)))) {
             assertThatThrownBy(() -> client.topics().publish("handshake.topic", 1))
                     .isInstanceOf(MpregUnavailableException.class);
+        }
+    }
+
+    @Test
+    void aGatewayGetsToTheHandshakeOfItsLinkWhileAnotherBreakerIsOpen() throws Exception {
+        assertRefused(bearer(gatewayToken()), TestKeys.trusting());
+        try (RemoteMpregClient ann =
+                MpregClients.connect(
+                        options().tls(TestKeys.trusting()).basic("ann", "ann-secret"))) {
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () -> {
+                                FederationStatus status = ann.federation().status();
+                                LinkStatus mirror = status.link("mirror").orElseThrow();
+                                assertThat(status.link("dead").orElseThrow().breaker())
+                                        .isEqualTo("OPEN");
+                                assertThat(mirror.breaker()).isEqualTo("CLOSED");
+                                assertThat(mirror.lastError()).contains("its own name");
+                            });
         }
     }
 
