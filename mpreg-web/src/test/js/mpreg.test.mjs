@@ -633,3 +633,21 @@ test("passes the chain of a call on to the function's publications", async () =>
   await mpreg.publish("outside");
   assert.deepEqual(it.of("publish").map((frame) => frame.headers), [{ "mpreg.chain": "f" }, undefined]);
 });
+
+test("reads and changes the federation", async () => {
+  const it = node({
+    "federation.rule.put": (frame) => ({ created: frame.targets[0] === "us" }),
+    "federation.rule.remove": (frame) => ({ removed: frame.rule === "strong" }),
+    "federation.rules": () => ({ rules: [{ rule: "strong" }] }),
+    "federation.status": () => ({ reachable: ["us"] }),
+    "federation.plan": () => ({ text: "eu" }),
+  });
+  const mpreg = await it.connect();
+  assert.ok(await mpreg.putFederationRule({ rule: "strong", pattern: "a.#", targets: ["us"] }));
+  assert.deepEqual(await mpreg.federationRules(), [{ rule: "strong" }]);
+  assert.ok(await mpreg.removeFederationRule("strong"));
+  assert.deepEqual((await mpreg.federationStatus()).reachable, ["us"]);
+  assert.equal((await mpreg.federationPlan()).text, "eu");
+  await mpreg.federationBreaker("us", "OPEN");
+  assert.equal(it.of("federation.breaker")[0].action, "OPEN");
+});

@@ -151,7 +151,6 @@ public class NodeBean {
     @PreDestroy
     void stop() {
         door.shut();
-        gateways.shut();
         if (watch != null) {
             watch.close();
             watch = null;
@@ -178,6 +177,7 @@ public class NodeBean {
             LOG.log(Level.INFO, "node {0} has stopped", node.info().node());
             node = null;
         }
+        gateways.shut();
         if (fabric != null) {
             members.shut();
             fabric.close();

@@ -66,6 +66,8 @@ public final class FederationWorkload implements Workload {
                                                     "mpreg.federation.gateway",
                                                     String.valueOf(spec.node().endsWith("-n1")))));
             List<RunningNode> nodes = servers.start(specs);
+            MpregClient dialling = servers.connect(specs.get(1).port());
+            moveLinkTo(proxy, dialling);
             fanOut(specs, proxy, options, lines);
             for (RunningNode spare : nodes.subList(2, nodes.size())) {
                 spare.stop();
@@ -161,6 +163,22 @@ public final class FederationWorkload implements Workload {
             lines.result(BYTES, linkBytes, settings);
             lines.peer(BASELINE, BYTES, directBytes, settings);
             lines.ratio(BYTES, BASELINE, linkBytes, directBytes, BYTES_TARGET);
+        }
+    }
+
+    /* The gateway tries its URLs in turn, so either may have been the first to answer. */
+    private static void moveLinkTo(LinkProxy proxy, MpregClient dialling)
+            throws InterruptedException {
+        for (int attempt = 0; attempt < 5 && !proxy.isUsed(); attempt++) {
+            long connects = LinkedServers.link(dialling, "a").connects();
+            dialling.federation().openBreaker("a");
+            LinkedServers.await(
+                    () -> "the link to end",
+                    () -> LinkedServers.link(dialling, "a").state() == LinkStatus.State.DOWN);
+            dialling.federation().resetBreaker("a");
+            LinkedServers.await(
+                    () -> "the link to return",
+                    () -> LinkedServers.link(dialling, "a").connects() > connects);
         }
     }
 

@@ -40,6 +40,10 @@ final class LinkProxy implements AutoCloseable {
         return server.getLocalPort();
     }
 
+    boolean isUsed() {
+        return !open.isEmpty();
+    }
+
     long bytes() {
         return bytes.sum();
     }

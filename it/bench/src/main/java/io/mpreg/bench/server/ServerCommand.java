@@ -98,7 +98,7 @@ public final class ServerCommand {
                                             Application.ORDERS)
                                     : member.applications()));
         }
-        List<RunningNode> running = servers.startCluster(specs);
+        List<RunningNode> running = servers.startClusters(specs);
         if (federated && !FederationSpecs.awaitPaths(specs)) {
             System.err.println(
                     "not all clusters reach each other; federation.status has the reasons");

@@ -12,8 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** Starts servers and remembers them by their process ids, until they are stopped. */
 public final class Servers {
@@ -21,6 +24,8 @@ public final class Servers {
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
     private static final long POLL_MS = 200;
+
+    private static final int CLUSTERS_AT_ONCE = 3;
 
     private final BuildTree tree;
     private final Map<Long, Integer> redeployments = new HashMap<>();
@@ -47,10 +52,7 @@ public final class Servers {
         return run(spec, List.of());
     }
 
-    /**
-     * Starts servers and waits until those of each cluster have one view. If that fails, stops them
-     * again.
-     */
+    /** Starts servers and waits until they have one view. If that fails, stops them again. */
     public List<RunningNode> startCluster(List<NodeSpec> specs)
             throws IOException, InterruptedException {
         List<RunningNode> nodes = new ArrayList<>();
@@ -60,11 +62,8 @@ public final class Servers {
                         "starting " + spec.product().label() + " at " + spec.http() + " ...");
                 nodes.add(start(spec));
             }
-            for (List<NodeSpec> members :
-                    specs.stream().collect(Collectors.groupingBy(NodeSpec::cluster)).values()) {
-                if (members.size() > 1) {
-                    NodeProbe.awaitCluster(members);
-                }
+            if (specs.size() > 1) {
+                NodeProbe.awaitCluster(specs);
             }
             return nodes;
         } catch (IOException | RuntimeException e) {
@@ -73,6 +72,35 @@ public final class Servers {
             }
             throw e;
         }
+    }
+
+    /** Starts the servers of several clusters side by side. If one fails, stops them all again. */
+    public List<RunningNode> startClusters(List<NodeSpec> specs)
+            throws IOException, InterruptedException {
+        ExecutorService threads = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE);
+        List<Future<List<RunningNode>>> starts = new ArrayList<>();
+        for (String cluster : specs.stream().map(NodeSpec::cluster).distinct().toList()) {
+            List<NodeSpec> members =
+                    specs.stream().filter(spec -> spec.cluster().equals(cluster)).toList();
+            starts.add(threads.submit(() -> startCluster(members)));
+        }
+        threads.shutdown();
+        List<RunningNode> nodes = new ArrayList<>();
+        Throwable failure = null;
+        for (Future<List<RunningNode>> start : starts) {
+            try {
+                nodes.addAll(start.get());
+            } catch (ExecutionException e) {
+                failure = e.getCause();
+            }
+        }
+        if (failure != null) {
+            for (RunningNode node : nodes) {
+                stop(node);
+            }
+            throw new IOException(failure.getMessage(), failure);
+        }
+        return nodes;
     }
 
     /** Lays out a server in a fresh folder. */
@@ -178,14 +206,14 @@ public final class Servers {
                 : new ArrayList<>();
     }
 
-    private void remember(ProcessHandle process) throws IOException {
+    private synchronized void remember(ProcessHandle process) throws IOException {
         List<String> lines = remembered();
         lines.add(process.pid() + " " + startOf(process));
         Files.createDirectories(record().getParent());
         Files.write(record(), lines);
     }
 
-    private void forget(long pid) throws IOException {
+    private synchronized void forget(long pid) throws IOException {
         List<String> lines = remembered();
         lines.removeIf(line -> line.startsWith(pid + " "));
         Files.write(record(), lines);
