@@ -225,6 +225,13 @@ class WireConformanceMonitorTest {
         peer.ok("cluster.catalog", "'kind':'function'");
         assertThat(peer.ok("federation.status", "").size()).isGreaterThan(2);
         assertThat(peer.ok("federation.rules", "")).containsKey("rules");
+        assertThat(
+                        peer.reply(
+                                        peer.ask(
+                                                "federation.rule.put",
+                                                "'rule':'r','pattern':'a','to':['us']"))
+                                .toString())
+                .contains("MPREG-1400", "a rule has only the fields");
     }
 
     /** Waits until the timeline has these event types in this order, and returns it. */
