@@ -10,6 +10,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.spi.BridgePublication;
@@ -85,6 +86,13 @@ class SlowConsumerMethodTest {
 
         @MpregConsumer(queue = "b", maxDepth = 0)
         public void depth(String text) {}
+
+        @MpregConsumer(queue = "d")
+        @MpregReplicas(2)
+        public void even(String text) {}
+
+        @MpregReplicas(3)
+        public void stray(String text) {}
 
         @MpregConsumer(queue = "c", maxRetries = 1)
         public void one(String text) {}
@@ -193,7 +201,11 @@ class SlowConsumerMethodTest {
     void wrongSettingsKeepTheApplicationFromStarting() {
         assertThatThrownBy(() -> TestNode.start(Wrong.class))
                 .hasMessageContainingAll(
-                        "ackTimeout: it is '30'", "maxDepth: it is 0", "set it in one place");
+                        "ackTimeout: it is '30'",
+                        "maxDepth: it is 0",
+                        "set it in one place",
+                        "replicas: it is 2",
+                        "is no @MpregConsumer");
     }
 
     /** Publishes a node through another copy of the API, as a server with its own jar does. */

@@ -115,8 +115,8 @@ final class QueueSubjects implements AutoCloseable {
                         new MpregBroker(sender.queues(), receiver.queues(), bytes, acknowledged));
     }
 
-    /** Adds two replicated queues of a cluster: one used at its leader, one at a follower. */
-    void cluster(String on, int size, int port) throws Exception {
+    /** Adds a replicated queue for each way: {@code socket} uses it at its leader, {@code follower} at another node. */
+    void cluster(String on, int size, int port, List<String> ways) throws Exception {
         List<RunningNode> nodes =
                 servers.startCluster(
                         ClusterSpecs.of(
@@ -128,10 +128,10 @@ final class QueueSubjects implements AutoCloseable {
                                 Map.of(),
                                 Set.of(Application.MPREG)));
         nodes.forEach(node -> open.push(() -> servers.stop(node)));
-        QueueClient queues = connect(nodes.get(0), "setup").queues();
-        for (String way : List.of(QueueSubject.SOCKET, "follower")) {
-            queues.create(QueueSpec.builder(way).replicas(size).build());
-            String leader = queues.info(way).orElseThrow().leader().orElseThrow();
+        RemoteMpregClient setup = connect(nodes.get(0), "setup");
+        for (String way : ways) {
+            setup.queues().create(QueueSpec.builder(way).replicas(size).build());
+            String leader = setup.replicas().groups().stream().filter(group -> group.queues().contains(way)).findAny().orElseThrow().leader().orElseThrow();
             RunningNode node =
                     nodes.stream()
                             .filter(

@@ -1,5 +1,7 @@
 package io.mpreg.bench.queue;
 
+import java.util.List;
+
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
@@ -33,7 +35,7 @@ public final class ReplicatedQueueWorkload implements Workload {
             if (options.measures("rabbitmq")) {
                 subjects.rabbitMq(NODES);
             }
-            subjects.cluster(on, NODES, options.number("port", PORT));
+            subjects.cluster(on, NODES, options.number("port", PORT), List.of(options.settings().getOrDefault("ways", "socket,follower").split(",", -1)));
             QueueWorkload.rounds(
                     lines,
                     subjects.contenders(),

@@ -102,6 +102,12 @@ final class Followers {
         }
         if (message instanceof AppendEntriesFailureResponse mismatch
                 && mismatch.getExpectedNextIndex() == follower.nextIndex()) {
+            if (follower.nextIndex() == follower.matchIndex() + 1) {
+                // The follower lacks an entry that it has confirmed: it was restored from a backup.
+                follower.matchIndex(0);
+                one.stored = 0;
+                one.held = null;
+            }
             continueAt(
                     message.getSender(),
                     mismatch.getFlowControlSequenceNumber(),

@@ -8,6 +8,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
+import io.mpreg.engine.consensus.HeapDisk;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,5 +121,29 @@ class ReplicaPlacementTest {
         assertThatThrownBy(() -> replicas.replace("a"))
                 .hasMessageContaining("start a further node");
         assertThatThrownBy(() -> replicas.replace("x")).hasMessageContaining("'x'");
+    }
+
+    @Test
+    void aFollowerThatIsRestoredFromABackupCatchesUp() {
+        String id = lab.follower();
+        HeapDisk backup = lab.disks.get(id).afterCrash(lab.random);
+        lab.queues(lab.leader()).pause(QUEUE);
+        lab.advance(100);
+        lab.kill(id);
+        lab.disks.put(id, backup);
+        lab.start(id).awaitHealth();
+    }
+
+    @Test
+    void aPausedServerGivesUpItsLeadershipUntilItResumes() {
+        String id = lab.leader();
+        lab.nodes.node(id).prepareToLeave();
+        lab.advance(100);
+        assertThat(lab.group().leader().orElseThrow()).isNotEqualTo(id);
+        lab.nodes.node(id).stay();
+        lab.advance(1_000);
+        lab.replicas().place(QUEUE, List.of("a", "b", "c"), Optional.of(id));
+        lab.awaitHealth();
+        assertThat(lab.leader()).isEqualTo(id);
     }
 }

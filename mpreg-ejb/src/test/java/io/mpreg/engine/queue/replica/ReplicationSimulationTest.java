@@ -237,8 +237,9 @@ class ReplicationSimulationTest {
 
         private void receive(String id, Delivery<Integer> delivery) {
             if (id.equals(paused)) {
-                // The delivery left the queue before the pause.
-                var unused = delivery.nack(Refusal.release());
+                // The delivery may have left the queue before the pause.
+                network.time()
+                        .schedule(Duration.ofMillis(20), () -> delivery.nack(Refusal.release()));
                 return;
             }
             int number = delivery.body();

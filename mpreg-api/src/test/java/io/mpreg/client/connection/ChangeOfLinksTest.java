@@ -1,0 +1,82 @@
+package io.mpreg.client.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.client.link.Connector;
+import io.mpreg.client.link.Link;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** Requests keep their order, and none fails, when a node asks its client to leave. */
+class ChangeOfLinksTest implements Connector, Link {
+    private final ManualThreads threads = new ManualThreads();
+    private final Connection connection = new Connection(this, ClientSettings.of("test"), threads);
+    private final List<Link.Inbound> links = new ArrayList<>();
+    private final Map<String, String> sent = new LinkedHashMap<>();
+
+    @Override
+    public CompletionStage<Link> open(Link.Inbound inbound) {
+        links.add(inbound);
+        sent.clear();
+        return CompletableFuture.completedFuture(this);
+    }
+
+    @Override
+    public Attachment attachment() {
+        return Attachment.BRIDGED;
+    }
+
+    @Override
+    public String target() {
+        return "test";
+    }
+
+    @Override
+    public void send(byte[] frame) {
+        Fields request = Fields.of(Json.parse(frame));
+        sent.put(request.text("op"), request.text("id"));
+        if (request.text("op").equals("second")) {
+            ask("fourth");
+        }
+    }
+
+    @Override
+    public void close() {}
+
+    private CompletionStage<Fields> ask(String op) {
+        return connection.request(Request.op(op));
+    }
+
+    private void answer(String op) {
+        links.get(links.size() - 1).frame(Json.write(Map.of("op", "ok", "id", sent.get(op))));
+    }
+
+    @Test
+    void openRequestsEndOnTheOldLinkAndNewOnesWaitInOrderForTheNext() {
+        connection.start(PushHandler.NONE);
+        answer("hello");
+        CompletionStage<Fields> open = ask("first");
+        connection.drainLink();
+        ask("second");
+        ask("third");
+        connection.request(Request.op("queue.ack").onLink(connection.epoch()));
+        threads.pass(Duration.ofSeconds(1));
+        assertThat(sent.keySet()).containsExactly("hello", "first", "queue.ack");
+
+        answer("first");
+        threads.pass(Duration.ofSeconds(1));
+        answer("hello");
+        assertThat(open).isCompleted();
+        assertThat(sent.keySet()).containsExactly("hello", "second", "third", "fourth");
+    }
+}
