@@ -1,6 +1,5 @@
 package io.mpreg.client;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.codec.ApplicationCodec;

@@ -5,6 +5,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.client.MpregClients;
@@ -19,11 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Paced senders and acknowledging consumers on replicated queues. Each client begins at another
@@ -40,7 +45,8 @@ final class AuditedLoad implements AutoCloseable {
     final QueueAudit audit = new QueueAudit();
 
     private final List<RemoteMpregClient> clients = new ArrayList<>();
-    private final List<Semaphore> windows = new ArrayList<>();
+    private final List<Sender> senders = new CopyOnWriteArrayList<>();
+    private final Set<String> ended = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final List<String> failures = new ArrayList<>();
 
@@ -49,40 +55,43 @@ final class AuditedLoad implements AutoCloseable {
 
     private long longestGap;
 
+    private record Sender(RemoteMpregClient client, String queue, Semaphore window) {}
+
     void start(List<NodeSpec> specs, int perSecond, Random random) {
         List<String> urls = new ArrayList<>(specs.stream().map(NodeSpec::webSocket).toList());
-        List<Runnable> senders = new ArrayList<>();
-        for (NodeSpec spec : specs) {
-            RemoteMpregClient client =
-                    MpregClients.connect(RemoteOptions.to(urls.toArray(String[]::new)));
-            clients.add(client);
+        while (clients.size() < urls.size()) {
+            clients.add(MpregClients.connect(RemoteOptions.to(urls.toArray(String[]::new))));
             Collections.rotate(urls, -1);
-            for (String queue : QUEUES) {
-                client.queues()
-                        .create(
-                                QueueSpec.builder(queue)
-                                        .replicas(specs.size())
-                                        .maxRetries(1_000)
-                                        .build());
-                client.queues().consume(queue, Payload.class, this::receive);
-                Semaphore window = new Semaphore(WINDOW);
-                windows.add(window);
-                senders.add(
-                        () -> {
-                            if (window.tryAcquire()) {
-                                var unused =
-                                        send(client, spec.node(), queue, random.nextInt(KEYS))
-                                                .thenRun(window::release);
-                            }
-                        });
-            }
         }
+        QUEUES.forEach(queue -> add(queue, specs.size()));
         var unused =
                 pace.scheduleWithFixedDelay(
-                        () -> senders.get(random.nextInt(senders.size())).run(),
-                        0,
-                        1_000_000 / perSecond,
-                        TimeUnit.MICROSECONDS);
+                        () -> sendOne(random), 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+    }
+
+    /** Creates a queue, and lets all clients send and consume. */
+    void add(String queue, int replicas) {
+        for (RemoteMpregClient client : clients) {
+            client.queues()
+                    .create(QueueSpec.builder(queue).replicas(replicas).maxRetries(1_000).build());
+            client.queues().consume(queue, Payload.class, this::receive);
+            senders.add(new Sender(client, queue, new Semaphore(WINDOW)));
+        }
+    }
+
+    private void sendOne(Random random) {
+        Sender sender = senders.get(random.nextInt(senders.size()));
+        if (sender.window.tryAcquire()) {
+            CompletableFuture<Boolean> sent =
+                    ended.contains(sender.queue)
+                            ? CompletableFuture.completedFuture(false)
+                            : send(
+                                    sender.client,
+                                    "client " + clients.indexOf(sender.client),
+                                    sender.queue,
+                                    random.nextInt(KEYS));
+            var unused = sent.thenRun(sender.window::release);
+        }
     }
 
     /** Sends a message; the result tells whether it was confirmed. */
@@ -135,8 +144,9 @@ final class AuditedLoad implements AutoCloseable {
 
     /** Returns whether every queue has confirmed a send and an acknowledgement since a time. */
     synchronized boolean flowsSince(long nanos) {
-        return lastProgress.values().stream().filter(last -> last - nanos > 0).count()
-                == 2L * QUEUES.size();
+        return QUEUES.stream()
+                .flatMap(queue -> Stream.of("sent " + queue, "acknowledged " + queue))
+                .allMatch(what -> lastProgress.getOrDefault(what, nanos) - nanos > 0);
     }
 
     /**
@@ -160,21 +170,25 @@ final class AuditedLoad implements AutoCloseable {
         return clients.get(0).replicas().groups();
     }
 
-    void stopSending() {
-        pace.shutdown();
+    /** Ends the sends to a queue, and returns whether all its messages are acknowledged. */
+    boolean drain(String queue) {
+        ended.add(queue);
+        if (senders.stream()
+                .anyMatch(
+                        one -> one.queue.equals(queue) && one.window.availablePermits() < WINDOW)) {
+            return false;
+        }
+        QueueStats stats = clients.get(0).queues().info(queue).orElseThrow().stats();
+        return stats.depth() + stats.inFlight() == 0;
     }
 
-    boolean isDrained() {
-        return pace.isTerminated()
-                && windows.stream().allMatch(window -> window.availablePermits() == WINDOW)
-                && QUEUES.stream()
-                        .map(queue -> clients.get(0).queues().info(queue).orElseThrow().stats())
-                        .allMatch(stats -> stats.depth() + stats.inFlight() == 0);
+    void delete(String queue) {
+        clients.get(0).queues().delete(queue);
     }
 
     @Override
     public void close() {
-        stopSending();
+        pace.shutdown();
         clients.forEach(RemoteMpregClient::close);
     }
 }

@@ -39,6 +39,9 @@ public final class ReplicatedKillWorkload implements Workload {
 
     private static final Duration GIVE_UP = Duration.ofMinutes(1);
 
+    /** A queue without replicas, which takes part only in the rolling restart. */
+    private static final String HANDED_OVER = "audited.single";
+
     private final Servers servers;
 
     public ReplicatedKillWorkload(Path root) {
@@ -78,10 +81,13 @@ public final class ReplicatedKillWorkload implements Workload {
             for (int i = 0; i < cuts; i++) {
                 rounds.cut(cluster.network, specs.get(i % NODES));
             }
+            load.add(HANDED_OVER, 1);
             for (int i = 0; i < restarts; i++) {
                 cluster.restart(i % NODES, false);
                 rounds.fault("rolling_failed_sends", rounds.end("restart", specs.get(i % NODES)));
             }
+            rounds.await("empty " + HANDED_OVER, () -> load.drain(HANDED_OVER));
+            load.delete(HANDED_OVER);
             for (int i = 0; i < kills; i++) {
                 int victim = random.nextInt(NODES);
                 TimeUnit.MILLISECONDS.sleep(random.nextInt(200));
@@ -179,7 +185,7 @@ public final class ReplicatedKillWorkload implements Workload {
             await("traffic on all queues", () -> load.flowsSince(since));
         }
 
-        private void await(String what, BooleanSupplier condition) throws InterruptedException {
+        void await(String what, BooleanSupplier condition) throws InterruptedException {
             long end = System.nanoTime() + GIVE_UP.toNanos();
             while (!condition.getAsBoolean()) {
                 if (System.nanoTime() - end > 0) {
@@ -198,8 +204,7 @@ public final class ReplicatedKillWorkload implements Workload {
         }
 
         void report(Map<String, ?> settings) throws InterruptedException {
-            load.stopSending();
-            await("empty queues", load::isDrained);
+            await("empty queues", () -> AuditedLoad.QUEUES.stream().allMatch(load::drain));
             QueueAudit.Totals totals = load.audit.totals();
             List<String> violations = load.audit.violations();
             violations.forEach(lines::progress);

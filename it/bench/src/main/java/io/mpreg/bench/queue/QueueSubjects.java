@@ -1,6 +1,5 @@
 package io.mpreg.bench.queue;
 
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.bench.peer.NatsServer;
@@ -115,7 +114,10 @@ final class QueueSubjects implements AutoCloseable {
                         new MpregBroker(sender.queues(), receiver.queues(), bytes, acknowledged));
     }
 
-    /** Adds a replicated queue for each way: {@code socket} uses it at its leader, {@code follower} at another node. */
+    /**
+     * Adds a replicated queue for each way: {@code socket} uses it at its leader, {@code follower}
+     * at another node.
+     */
     void cluster(String on, int size, int port, List<String> ways) throws Exception {
         List<RunningNode> nodes =
                 servers.startCluster(
@@ -131,7 +133,13 @@ final class QueueSubjects implements AutoCloseable {
         RemoteMpregClient setup = connect(nodes.get(0), "setup");
         for (String way : ways) {
             setup.queues().create(QueueSpec.builder(way).replicas(size).build());
-            String leader = setup.replicas().groups().stream().filter(group -> group.queues().contains(way)).findAny().orElseThrow().leader().orElseThrow();
+            String leader =
+                    setup.replicas().groups().stream()
+                            .filter(group -> group.queues().contains(way))
+                            .findAny()
+                            .orElseThrow()
+                            .leader()
+                            .orElseThrow();
             RunningNode node =
                     nodes.stream()
                             .filter(

@@ -1,11 +1,10 @@
 package io.mpreg.bench.queue;
 
-import java.util.List;
-
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -35,7 +34,14 @@ public final class ReplicatedQueueWorkload implements Workload {
             if (options.measures("rabbitmq")) {
                 subjects.rabbitMq(NODES);
             }
-            subjects.cluster(on, NODES, options.number("port", PORT), List.of(options.settings().getOrDefault("ways", "socket,follower").split(",", -1)));
+            subjects.cluster(
+                    on,
+                    NODES,
+                    options.number("port", PORT),
+                    List.of(
+                            options.settings()
+                                    .getOrDefault("ways", "socket,follower")
+                                    .split(",", -1)));
             QueueWorkload.rounds(
                     lines,
                     subjects.contenders(),

@@ -278,7 +278,7 @@ public final class ReplicaLog {
         discard(fetched.remove(any -> true));
     }
 
-    /** Stores this replica's own snapshot, whose bytes begin with its {@link MachineImage}. */
+    /** Stores this replica's own snapshot, whose bytes begin with its machine's image. */
     public void saveSnapshot(long index, long[] refs, byte[] members, byte[] bytes) {
         dropFetched();
         writeSnapshot(index, refs, members, bytes, false);

@@ -7,14 +7,17 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.transport.Transport;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.wire.bin.BinaryWriter;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +37,7 @@ final class RaftLinks implements Transport {
     private final Supplier<RaftNodeImpl> node;
     private final long campaignsFrom;
     private final Map<String, Long> lastSent = new HashMap<>();
+    private final Map<Member, byte[]> waiting = new HashMap<>();
     private BinaryWriter buffer = new BinaryWriter();
     private long echo;
     private int clockTerm;
@@ -107,18 +111,29 @@ final class RaftLinks implements Transport {
                         message)
                 .write(buffer, log);
         buffer.end();
-        if (host.cluster()
-                        .send(
-                                member,
-                                Lane.REPLICATION,
-                                ConsensusFrames.RAFT,
-                                buffer.array(),
-                                0,
-                                buffer.size())
-                == SendResult.FULL) {
-            // MicroRaft repeats a request that gets no response.
-            host.dropped().increment();
+        transmit(member, buffer.array(), buffer.size());
+    }
+
+    /* MicroRaft repeats a lost request only after a second, so the latest frame waits for a full lane. */
+    private void transmit(Member to, byte[] frame, int size) {
+        Cluster cluster = host.cluster();
+        if (cluster.send(to, Lane.REPLICATION, ConsensusFrames.RAFT, frame, 0, size)
+                != SendResult.FULL) {
+            return;
         }
+        if (waiting.put(to, Arrays.copyOf(frame, size)) != null) {
+            host.dropped().increment();
+        } else {
+            cluster.whenWritable(
+                    to,
+                    Lane.REPLICATION,
+                    () -> node.get().getExecutor().submit(() -> transmitWaiting(to)));
+        }
+    }
+
+    private void transmitWaiting(Member to) {
+        byte[] frame = Objects.requireNonNull(waiting.remove(to));
+        transmit(to, frame, frame.length);
     }
 
     private boolean isWithheld(ReplicaId to, RaftMessage message, long now) {

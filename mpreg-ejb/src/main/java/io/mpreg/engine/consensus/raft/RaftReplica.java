@@ -21,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class RaftReplica {
     private static final Logger LOG = System.getLogger(RaftReplica.class.getName());
 
-    /** Held, because the logging system forgets the level of a logger that nobody refers to. */
-    private static final java.util.logging.Logger LIBRARY_LOG =
-            java.util.logging.Logger.getLogger("io.microraft");
-
     private static final long INBOX_BYTES = 16 << 20;
     private static final int FRAME_OVERHEAD = 256;
     private static final int MAX_DOUBLINGS = 6;
@@ -43,10 +39,7 @@ public final class RaftReplica {
         this.log = log;
         this.machine = machine;
         this.thread = new ReplicaThread(host.platform(), host.cluster().allowsThreads());
-        if (LIBRARY_LOG.getLevel() == null) {
-            // MicroRaft warns of every round of an election.
-            LIBRARY_LOG.setLevel(java.util.logging.Level.SEVERE);
-        }
+        LibraryLog.quieten();
     }
 
     public ReplicaIdentity identity() {

@@ -201,9 +201,7 @@ class ReplicationSimulationTest {
         }
 
         private void send(String id) {
-            if (!lab.running.containsKey(id)
-                    || id.equals(paused)
-                    || !lab.nodes.node(id).queues().replication().exists(QUEUE)) {
+            if (!lab.running.containsKey(id) || id.equals(paused)) {
                 return;
             }
             String key = "k" + random.nextInt(3);
@@ -217,13 +215,13 @@ class ReplicationSimulationTest {
         /* Without consumers a backlog grows, which snapshots must carry. */
         private void consume(boolean wanted) {
             consumers.keySet().retainAll(lab.running.values());
-            consumers.values().removeIf(one -> one.ended().toCompletableFuture().isDone());
+
             lab.running.forEach(
                     (id, client) -> {
                         if (!wanted) {
                             Optional.ofNullable(consumers.remove(client))
                                     .ifPresent(Consumer::close);
-                        } else if (!consumers.containsKey(client) && id.equals(lab.leader())) {
+                        } else if (!consumers.containsKey(client)) {
                             consumers.put(
                                     client,
                                     client.queues()
