@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Real servers behind proxies, which are killed, stopped and cut off. */
 final class ReplicaServers implements Closeable {
@@ -41,27 +43,42 @@ final class ReplicaServers implements Closeable {
         for (NodeSpec spec : specs) {
             urls.add(ClusterSpecs.url(network.add(spec)));
         }
+        List<CompletableFuture<RunningNode>> starts = new ArrayList<>();
         for (NodeSpec direct : specs) {
             NodeSpec spec =
                     ClusterSpecs.with(
                             direct,
                             Map.of(
                                     "mpreg.cluster.url",
-                                    urls.get(nodes.size()),
+                                    urls.get(starts.size()),
                                     "mpreg.cluster.seeds",
                                     String.join(",", urls)));
             servers.install(
                     spec, new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN));
             Path archive = spec.folder().resolve("classes.jsa");
             boolean first = archives.putIfAbsent(spec.product(), archive) == null;
-            nodes.add(
-                    servers.run(
-                            spec,
-                            first && archiving
-                                    ? QuickStart.recording(archive)
-                                    : QuickStart.using(archive)));
+            List<String> options =
+                    first && archiving ? QuickStart.recording(archive) : QuickStart.using(archive);
+            starts.add(
+                    CompletableFuture.supplyAsync(
+                            () -> run(spec, options), task -> new Thread(task).start()));
+        }
+        try {
+            CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new)).join();
+        } finally {
+            starts.stream()
+                    .filter(start -> !start.isCompletedExceptionally())
+                    .forEach(start -> nodes.add(start.join()));
         }
         NodeProbe.awaitCluster(specs);
+    }
+
+    private RunningNode run(NodeSpec spec, List<String> options) {
+        try {
+            return servers.run(spec, options);
+        } catch (IOException | InterruptedException e) {
+            throw new CompletionException(e);
+        }
     }
 
     /** Ends a server, with SIGKILL or in order, and starts it again on its data. */

@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,8 @@ final class ReplicatedStore implements QueueStore {
                         ErrorCode.UNAVAILABLE,
                         "node '"
                                 + identity.self().node()
-                                + "' no longer leads the queue, so the operation may or may not have taken effect; try again when a majority of the queue's replicas has elected a leader");
+                                + "' no longer leads the queue, so the operation may or may not have taken effect; try again when a majority of the queue's replicas has elected a leader",
+                        Map.of("node", identity.self().node(), "uncertain", true));
     }
 
     /** Returns the failure of operations after the leadership. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Durability;
@@ -158,7 +159,10 @@ class ReplicatedQueueTest {
         QueueClient majority = lab.queues(lab.follower());
         lab.nodes.network().isolate(lab.leader());
         CompletionStage<SendReceipt> sent = minority.sendAsync(QUEUE, QueueMessage.of("refused"));
-        assertRefused(ErrorCode.UNAVAILABLE, "", () -> minority.purge(QUEUE));
+        assertThatThrownBy(() -> minority.purge(QUEUE))
+                .isInstanceOfSatisfying(
+                        MpregUnavailableException.class,
+                        refusal -> assertThat(refusal.details()).containsKey("uncertain"));
         assertRefused(ErrorCode.UNAVAILABLE, "", () -> lab.nodes.await(sent));
         lab.nodes.await(majority.sendAsync(QUEUE, QueueMessage.of("taken")));
         lab.nodes.network().heal();

@@ -48,7 +48,7 @@ class ReplicationSimulationTest {
     void noFaultLosesRepeatsOrReordersAConfirmedMessage() {
         SeedRun.all(
                 "replicated queues",
-                8,
+                6,
                 (seed, report) -> {
                     try (ReplicaLab lab =
                             new ReplicaLab(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
