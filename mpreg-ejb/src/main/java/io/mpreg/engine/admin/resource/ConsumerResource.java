@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The consumers of a queue. Addresses and users of others need {@link Permissions#OTHERS}. */
+/** The consumers of a queue. Addresses and users of others need {@code monitor.others}. */
 final class ConsumerResource {
     private static final String SOCKET = "ws ";
     private static final Paging CONSUMERS =
