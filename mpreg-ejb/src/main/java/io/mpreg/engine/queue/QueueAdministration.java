@@ -4,9 +4,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
-import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -29,7 +30,12 @@ public final class QueueAdministration {
      *
      * @param key unique in the queue; the id, unless several clients have chosen it
      */
-    public record Attached(String key, String id, Caller caller, ConsumerGauges gauges) {}
+    public record Attached(
+            String key,
+            String id,
+            Caller caller,
+            Optional<String> otherNode,
+            ConsumerGauges gauges) {}
 
     /** A dead letter without its content. */
     public record Letter(Ulid id, DeadLetterCause cause) {}
@@ -72,6 +78,7 @@ public final class QueueAdministration {
                                                     key,
                                                     consumer.id(),
                                                     consumer.caller(),
+                                                    consumer.otherNode(),
                                                     live.call(
                                                             state ->
                                                                     consumer.gauges(
@@ -131,12 +138,14 @@ public final class QueueAdministration {
         return client.redriving(queue, spec, causes).discarding();
     }
 
-    /** Returns the replicated queues that have no leader now. */
+    /** Returns the queues whose owner is away, or whose replicas have no leader. */
     public List<String> leaderless() {
-        QueueReplication replication = engine.replication();
-        return replication.names().stream()
-                .filter(name -> replication.leader(name).isEmpty())
-                .sorted()
-                .toList();
+        ClusterQueues members = engine.cluster();
+        return members == null
+                ? List.of()
+                : members.directory.names().stream()
+                        .filter(name -> members.directory.locate(name).owner() == null)
+                        .sorted()
+                        .toList();
     }
 }

@@ -101,6 +101,11 @@ final class Redrive implements Runnable, DeadLetterJob {
     }
 
     @Override
+    public void awaitReplicas() {
+        shared.store.awaitReplicas();
+    }
+
+    @Override
     public CompletableFuture<Integer> begin() {
         run();
         return outcome;

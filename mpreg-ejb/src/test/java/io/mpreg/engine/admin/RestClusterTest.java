@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.engine.admin.inquiry.Row;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -148,7 +149,7 @@ class RestClusterTest extends RestFixture {
 
     @Test
     void aReplicatedQueueIsListedOnceAndEvenWithoutItsLeader() {
-        send("PUT /queues/q {'replicas':3}");
+        send(201, "PUT /queues/q {'replicas':3}");
         pass(1_000);
         assertThat(only("/replicas")).containsEntry("queues", List.of("q"));
         assertThat(only("/queues").text("node")).isNotEmpty();
@@ -158,5 +159,56 @@ class RestClusterTest extends RestFixture {
         }
         pass(20_000);
         assertThat(get("/queues")).containsEntry("leaderless", List.of("q"));
+    }
+
+    @Test
+    void aQueueIsAdministeredThroughAnyMember() {
+        at = "b";
+        kill("q", "x", "y");
+        at = "c";
+        send(201, "PUT /queues/parked");
+        at = "a";
+        assertThat(send(200, "PUT /queues/q {'maxDepth':9}")).containsEntry("node", "b");
+        assertThat(column("/queues/q/dead-letters", "cause")).containsExactly("x", "y");
+        caller = VIEWER;
+        send(403, "POST /queues/q/dead-letters/discard");
+        caller = OPERATOR;
+        Row task = send(200, "POST /queues/q/dead-letters/move {'target':'parked'}");
+        assertThat(get("/tasks/" + task.text("task"))).containsEntry("done", 2L);
+        assertThat(column("/queues/parked/messages", "messageId")).hasSize(2);
+        conditions = Map.of("If-Match", "stale");
+        send(412, "DELETE /queues/q");
+    }
+
+    @Test
+    void aConsumerOnAThirdMemberIsNamedAndDisconnected() {
+        at = "b";
+        send(200, "POST /queues/q/messages {'payload':1}");
+        at = "a";
+        pass(100);
+        List<String> frames =
+                connect(
+                        "c",
+                        "'op':'hello','client':'billing'",
+                        "'op':'queue.consume','queue':'q','consumer':'c'");
+        assertThat(only("/queues/q/consumers"))
+                .containsAllEntriesOf(
+                        Map.of("node", "c", "application", "billing", "address", "127.0.0.1:4711"));
+        send(200, "DELETE /queues/q/consumers/c");
+        pass(1_000);
+        assertThat(frames).last().asString().contains("DISCONNECTED");
+        assertThat(get("/queues/q")).containsEntry("consumers", 0L).containsEntry("ready", 1L);
+    }
+
+    @Test
+    void deadLettersOfAReplicatedQueueAreRedrivenAndDiscarded() {
+        send(201, "PUT /queues/q {'replicas':3}");
+        kill("q", "x", "y");
+        assertThat(send(200, "POST /queues/q/dead-letters/redrive {'filter':{'cause':'x'}}"))
+                .containsEntry("state", "DONE");
+        assertThat(send(200, "POST /queues/q/dead-letters/discard")).containsEntry("state", "DONE");
+        assertThat(get("/queues/q")).containsEntry("ready", 1L).containsEntry("dead", 0L);
+        assertThat(send(200, "POST /replicas/place {'queue':'q','nodes':['a','b','c']}"))
+                .containsKey("group");
     }
 }

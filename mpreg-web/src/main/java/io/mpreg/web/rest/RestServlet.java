@@ -73,7 +73,7 @@ public class RestServlet extends HttpServlet {
                                 response.setHeader(
                                         name,
                                         name.equals("Location") ? base(request) + value : value));
-        response.setHeader("Cache-Control", "no-store");
+
         response.setContentType(answer.body().contentType());
         response.setContentLength(answer.body().size());
         if (!request.getMethod().equals("HEAD")) {

@@ -31,7 +31,7 @@ final class ConsumerResource {
                 .addAt("disconnectConsumer", QueueResource::holder, ConsumerResource::disconnect);
     }
 
-    /** Finds the {@code name} and the {@code node} of those clients that are connections. */
+    /** Finds the {@code name} of those clients that are connections. */
     static Map<String, Row> connections(Handlers handlers, Inquiry in, Stream<String> clients) {
         List<String> remote =
                 clients.filter(client -> client.startsWith(SOCKET)).distinct().toList();
@@ -63,8 +63,7 @@ final class ConsumerResource {
                                         client ->
                                                 new Row()
                                                         .with("client", client)
-                                                        .with("name", names.get(client))
-                                                        .with("node", in.nodeId()))
+                                                        .with("name", names.get(client)))
                                 .toList());
     }
 
@@ -74,8 +73,7 @@ final class ConsumerResource {
                 connections(handlers, in, rows.stream().map(row -> row.text("application")));
         for (Row row : rows) {
             String client = row.text("application");
-            row.with("application", application(client, connections))
-                    .withFrom(Row.of(connections.get(client)), "node");
+            row.with("application", application(client, connections));
         }
         return CONSUMERS.page(in, rows.stream(), List.of());
     }
@@ -97,7 +95,7 @@ final class ConsumerResource {
                 .with("consumer", consumer.key())
                 .with("name", consumer.id())
                 .with("group", gauges.group())
-                .with("node", in.nodeId())
+                .with("node", consumer.otherNode().orElse(in.nodeId()))
                 .with("application", caller.application())
                 .with(
                         "address",

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.admin.inquiry.AuditLog;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -92,12 +93,15 @@ final class DeadLetterTask {
         var unused =
                 CompletableFuture.completedFuture(job)
                         .thenComposeAsync(DeadLetterJob::begin, workers)
-                        .whenComplete((count, failure) -> end(failure));
+                        .thenRunAsync(job::awaitReplicas, workers)
+                        .whenComplete((none, failure) -> end(failure));
         return ended.copy();
     }
 
     private void end(@Nullable Throwable failure) {
-        if (failure != null && job.failure().isEmpty()) {
+        if (failure != null && Futures.unwrap(failure) instanceof MpregException known) {
+            crash = known;
+        } else if (failure != null) {
             LOG.log(
                     Level.ERROR,
                     "MPREG-1500: task " + subject.text("task") + " failed",

@@ -11,6 +11,7 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.QueueAdministration;
+import io.mpreg.engine.queue.spi.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Json;
@@ -144,6 +145,8 @@ final class QueueResource {
             if (in.mayAsOwner(Action.ADMINISTER, name, maker, in.permissions().usesQueue(name))) {
                 may.add(Action.ADMINISTER.word());
             }
+        } else if (name.startsWith(QueueExport.LINK_QUEUES)) {
+            may.addAll(in.may(name, Action.ADMINISTER));
         }
         return may;
     }

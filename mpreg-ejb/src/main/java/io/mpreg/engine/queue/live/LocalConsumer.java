@@ -29,6 +29,7 @@ import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private final ConsumerSpec spec;
     private final ClientContext context;
     private final Completions completions;
+    private final Optional<String> otherNode;
     private final Type type;
     private final DeliveryListener<Object> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -89,6 +91,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
         this.spec = spec;
         this.context = client.context();
         this.completions = client.completions();
+        this.otherNode = client.otherNode();
         this.type = type;
         this.listener = listener;
         this.ahead = new ReadAhead(live.shared(), BATCH);
@@ -96,10 +99,14 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     }
 
     /** The client that owns a consumer. */
-    public record Client(ClientContext context, Completions completions, long maxUnsettledBytes) {
+    public record Client(
+            ClientContext context,
+            Completions completions,
+            long maxUnsettledBytes,
+            Optional<String> otherNode) {
         /** Creates a client on this node, whose deliveries only the prefetch limits. */
         public Client(ClientContext context, Completions completions) {
-            this(context, completions, Long.MAX_VALUE);
+            this(context, completions, Long.MAX_VALUE, Optional.empty());
         }
 
         /**
@@ -184,6 +191,11 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                                 + queue()
                                 + "'",
                         Map.of("queue", queue(), "consumer", id)));
+    }
+
+    /** Returns the node of the listener, if that is another one. */
+    public Optional<String> otherNode() {
+        return otherNode;
     }
 
     public Caller caller() {

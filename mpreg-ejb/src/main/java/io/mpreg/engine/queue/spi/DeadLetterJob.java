@@ -20,4 +20,7 @@ public interface DeadLetterJob {
 
     /** Stops after the current batch. */
     void cancel();
+
+    /** Waits until a majority of the queue's replicas has the removals. */
+    void awaitReplicas();
 }

@@ -108,4 +108,8 @@ final class ConsumerChannel {
             }
         }
     }
+
+    String node() {
+        return to.node();
+    }
 }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,8 @@ final class ServedConsumer {
                         new LocalConsumer.Client(
                                 client,
                                 new Completions(Runnable::run, shared.batches),
-                                Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART)),
+                                Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
+                                Optional.of(channel.node())),
                         Payload.class,
                         delivery -> pass((LocalDelivery) delivery));
         consumer.ended()
