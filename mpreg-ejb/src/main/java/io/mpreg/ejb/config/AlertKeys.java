@@ -19,9 +19,10 @@ final class AlertKeys {
         AlertSettings preset = AlertSettings.defaults();
         Map<AlertType, AlertSettings.Thresholds> changed = new EnumMap<>(AlertType.class);
         for (AlertType type : AlertType.values()) {
+            String key = PREFIX + type.label().replace('_', '-');
             keys
                     .rules(
-                            PREFIX + type.label().replace('_', '-'),
+                            key,
                             List.of(),
                             "off, or the threshold of a warning and, if wanted, a higher critical one, such as "
                                     + example(type.unit()),
@@ -29,6 +30,11 @@ final class AlertKeys {
                     .stream()
                     .filter(given -> !given.equals(preset.of(type)))
                     .forEach(given -> changed.put(type, given));
+            keys.showDefault(
+                    key,
+                    shown(type.unit(), preset.of(type).warning())
+                            + ", "
+                            + shown(type.unit(), preset.of(type).critical()));
         }
         return new AlertSettings(
                 changed,
@@ -89,5 +95,13 @@ final class AlertKeys {
                         ? Double.toString(
                                 Double.parseDouble(text.substring(0, text.length() - 1)) / 100)
                         : text);
+    }
+
+    private static String shown(AlertType.Unit unit, double threshold) {
+        return switch (unit) {
+            case SECONDS -> Math.round(threshold) + "s";
+            case SHARE -> Math.round(100 * threshold) + "%";
+            case COUNT -> Long.toString(Math.round(threshold));
+        };
     }
 }

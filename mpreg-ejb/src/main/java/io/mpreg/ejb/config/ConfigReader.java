@@ -74,6 +74,14 @@ final class ConfigReader {
         return all;
     }
 
+    /**
+     * Sets the text of a default that does not print as it is written. Call it after reading the
+     * key.
+     */
+    void showDefault(String key, String text) {
+        defaults.put(key, text);
+    }
+
     private static String shown(Object value) {
         if (value instanceof Collection<?> items) {
             return items.stream()

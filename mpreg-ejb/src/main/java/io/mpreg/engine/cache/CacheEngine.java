@@ -240,14 +240,6 @@ public final class CacheEngine implements AutoCloseable {
         return all;
     }
 
-    /** Returns the keys on which an entry depends; none if there is no such entry. */
-    public Set<KeyRef> inputs(String region, String key) {
-        return Optional.ofNullable(core.regions().find(region))
-                .map(found -> found.peek(key))
-                .map(entry -> entry.attributes().inputs())
-                .orElse(Set.of());
-    }
-
     /** Returns the names of the existing regions. */
     public Set<String> regions() {
         Set<String> names = new TreeSet<>();

@@ -2,11 +2,14 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.wire.Fields;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -123,5 +126,16 @@ class RestAccessTest extends RestFixture {
         caller = user("", "mpreg-admin");
         send(401, "GET /queues");
         assertThat(doors.get("a").scrape(caller).status()).isEqualTo(401);
+    }
+
+    @Test
+    void everyShownDefaultIsAValidValue() {
+        Map<String, String> shown = new HashMap<>();
+        get("/nodes/a/configuration").rows("items").stream()
+                .filter(row -> !row.text("default").isEmpty())
+                .forEach(row -> shown.put(row.text("key"), row.text("default")));
+        assertThat(shown).containsEntry("mpreg.monitor.alert.latency", "1s, 5s");
+        assertThat(NodeConfiguration.read(key -> Optional.ofNullable(shown.get(key))).keys())
+                .containsAll(shown.keySet());
     }
 }

@@ -136,7 +136,7 @@ class RestClusterTest extends RestFixture {
                 "b",
                 "'op':'cache.put','region':'r','key':'k','value':7,'tags':['t'],'dependsOn':['x']");
         Row entry = get("/regions/r/entries/k?payload=true");
-        assertThat(entry).containsEntry("node", "b").containsEntry("dependsOn", List.of("r:x"));
+        assertThat(entry).containsEntry("node", "b").containsEntry("dependsOn", List.of("x"));
         assertThat(entry.row("payload")).containsEntry("text", "7");
         assertThat(only("/regions")).containsEntry("entries", 1L);
         at = "b";

@@ -8,6 +8,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mpreg.wire.Fields;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -140,5 +143,34 @@ public interface RestContract {
                                                 "mpreg_journal_force_seconds_bucket{",
                                                 "mpreg_journal_force_seconds_count{"));
         send("DELETE", API + "/queues/exported", "");
+    }
+
+    @Test
+    default void refusesAForeignHostNameExceptForTheScrape() throws Exception {
+        assertThat(statusLine(API + "/queues", "other.example")).contains("403");
+        assertThat(statusLine(API + "/queues", "localhost")).contains("200");
+        assertThat(statusLine("/mpreg/metrics", "other.example")).contains("200");
+    }
+
+    /* The JDK's client does not let its caller set the header Host. */
+    private static String statusLine(String path, String host) throws IOException {
+        URI node = URI.create(Node.http());
+        try (Socket socket = new Socket(node.getHost(), node.getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write(
+                            ("GET "
+                                            + path
+                                            + " HTTP/1.1\r\nHost: "
+                                            + host
+                                            + ":"
+                                            + node.getPort()
+                                            + "\r\nConnection: close\r\n\r\n")
+                                    .getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 }

@@ -11,7 +11,7 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.QueueAdministration;
-import io.mpreg.engine.queue.spi.QueueExport;
+import io.mpreg.engine.queue.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Json;
@@ -20,11 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Queues and their settings. A request about one queue runs at its owner or leader. */
 final class QueueResource {
     private static final int MAX_APPLICATIONS = 5;
+    private static final Pattern ANY_ETAG = Pattern.compile("\\s*\\*\\s*");
 
     private final Handlers handlers;
     private final MetricHistory history;
@@ -210,7 +212,7 @@ final class QueueResource {
 
     /* Shells drop the quotes of a tag, and compressing proxies mark it as weak. */
     private static boolean lists(String header, String etag) {
-        return header.strip().equals("*") || header.contains(etag.replace("\"", ""));
+        return ANY_ETAG.matcher(header).matches() || header.contains(etag.replace("\"", ""));
     }
 
     private static MpregException unmet(Inquiry in, String reason) {

@@ -8,7 +8,6 @@ import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
-import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.spi.LastInvalidation;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
@@ -168,15 +167,8 @@ final class RegionResource {
                     .with("tags", about.tags().stream().sorted().toList())
                     .with(
                             "dependsOn",
-                            in.node().cache().inputs(region, key).stream()
-                                    .filter(
-                                            input ->
-                                                    in.permissions()
-                                                            .allows(
-                                                                    Action.CACHE_READ,
-                                                                    input.region()))
-                                    .map(KeyRef::toString)
-                                    .sorted()
+                            in.node().cache().dependsOn(region, key).stream()
+                                    .filter(input -> reads(in, input))
                                     .toList());
         }
         return row.with(
@@ -199,5 +191,11 @@ final class RegionResource {
                 .with("at", last.at())
                 .with("node", in.nodeId())
                 .with("correlationId", last.correlationId());
+    }
+
+    /* An input may name a key of another region. */
+    private static boolean reads(Inquiry in, String input) {
+        int colon = input.indexOf(':');
+        return colon < 0 || in.permissions().allows(Action.CACHE_READ, input.substring(0, colon));
     }
 }
