@@ -112,7 +112,7 @@ public final class Inquiry {
 
     /** Returns whether {@link Permissions#authorizeOwned} would pass. */
     public boolean mayAsOwner(Action action, String name, String owner, boolean uses) {
-        return uses && permissions().owns(owner)
+        return (uses && permissions().owns(owner))
                 ? !permissions().isDenied(action, name)
                 : permissions().allows(action, name);
     }
