@@ -64,7 +64,7 @@ final class FederationValues {
         List<String> items = List.of(value.split("[,+]", -1));
         return switch (option) {
             case "to", "targets" ->
-                    value.equalsIgnoreCase("all") || value.equals("*")
+                    value.equalsIgnoreCase("all")
                             ? rule.to()
                             : rule.to(items.stream().map(ValueParser::name).toArray(String[]::new));
             case "kinds", "kind" ->
