@@ -5,7 +5,6 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
@@ -154,7 +153,7 @@ public final class CutsWorkload implements Workload {
         AtomicBoolean wanted = new AtomicBoolean();
         to.topics()
                 .<Integer>subscribe(
-                        SubscriptionSpec.of(topic + ".#").onSlow(SlowConsumerPolicy.BLOCK),
+                        SubscriptionSpec.of(topic + ".#"),
                         Integer.class,
                         message -> {
                             wanted.set(true);
