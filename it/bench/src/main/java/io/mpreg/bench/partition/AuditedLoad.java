@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Paced senders and acknowledging consumers on replicated queues. Each client begins at another
- * node and knows all URLs; none repeats a send.
+ * Paced senders and acknowledging consumers on replicated queues. Each client knows another pair of
+ * nodes, so that they never all use one; none repeats a send.
  */
 final class AuditedLoad implements AutoCloseable {
     /** Names that fall into different groups, so that most kills meet a leader. */
@@ -53,14 +53,14 @@ final class AuditedLoad implements AutoCloseable {
     /** The times of each queue's last confirmation and last acknowledgement. */
     private final Map<String, Long> lastProgress = new HashMap<>();
 
-    private long longestGap;
+    private final Map<String, Long> longestGaps = new HashMap<>();
 
     private record Sender(RemoteMpregClient client, String queue, Semaphore window) {}
 
     void start(List<NodeSpec> specs, int perSecond, Random random) {
         List<String> urls = new ArrayList<>(specs.stream().map(NodeSpec::webSocket).toList());
         while (clients.size() < urls.size()) {
-            clients.add(MpregClients.connect(RemoteOptions.to(urls.toArray(String[]::new))));
+            clients.add(MpregClients.connect(RemoteOptions.to(urls.get(0), urls.get(1))));
             Collections.rotate(urls, -1);
         }
         QUEUES.forEach(queue -> add(queue, specs.size()));
@@ -108,7 +108,7 @@ final class AuditedLoad implements AutoCloseable {
                         (receipt, failure) -> {
                             if (failure == null) {
                                 audit.confirmed(number);
-                                progress("sent " + queue);
+                                progress("sent", queue);
                             } else {
                                 failed(failure);
                             }
@@ -125,7 +125,7 @@ final class AuditedLoad implements AutoCloseable {
                                 settled -> {
                                     if (settled) {
                                         audit.acknowledged(number);
-                                        progress("acknowledged " + delivery.queue());
+                                        progress("acknowledged", delivery.queue());
                                     }
                                 });
     }
@@ -134,12 +134,12 @@ final class AuditedLoad implements AutoCloseable {
         failures.add(String.valueOf(failure.getMessage()));
     }
 
-    private synchronized void progress(String what) {
+    private synchronized void progress(String what, String queue) {
         long now = System.nanoTime();
-        longestGap =
-                Math.max(
-                        longestGap,
-                        now - Objects.requireNonNullElse(lastProgress.put(what, now), now));
+        longestGaps.merge(
+                what,
+                now - Objects.requireNonNullElse(lastProgress.put(what + " " + queue, now), now),
+                Math::max);
     }
 
     /** Returns whether every queue has confirmed a send and an acknowledgement since a time. */
@@ -150,13 +150,12 @@ final class AuditedLoad implements AutoCloseable {
     }
 
     /**
-     * Returns the longest time since the last call in which a queue confirmed no send, or no
-     * acknowledgement.
+     * Returns the longest time since the last call in which a queue had no message {@code sent}, or
+     * none {@code acknowledged}.
      */
-    synchronized long takeStallMillis() {
-        long millis = TimeUnit.NANOSECONDS.toMillis(longestGap);
-        longestGap = 0;
-        return millis;
+    synchronized long takeStallMillis(String what) {
+        return TimeUnit.NANOSECONDS.toMillis(
+                Objects.requireNonNullElse(longestGaps.remove(what), 0L));
     }
 
     /** Returns the errors of the sends that have failed since the last call. */

@@ -146,20 +146,25 @@ public final class ReplicatedKillWorkload implements Workload {
         /** Waits for the recovery, prints the totals, and returns the number of failed sends. */
         int end(String kind, NodeSpec victim) throws InterruptedException {
             awaitHealth();
-            long stall = load.takeStallMillis();
+            long ofSends = load.takeStallMillis("sent");
+            long stall = Math.max(ofSends, load.takeStallMillis("acknowledged"));
             Series series = stalls.computeIfAbsent(kind, key -> new Series());
             series.add((double) stall);
-            fault("stalls_over_5_s", stall > STALL_LIMIT_MS ? 1 : 0);
+            // A consumer that is cut off holds its ordering keys until its node is excluded.
+            fault(
+                    "stalls_over_5_s",
+                    (kind.equals("cut") ? ofSends : stall) > STALL_LIMIT_MS ? 1 : 0);
             List<String> failures = load.takeFailures();
             QueueAudit.Totals totals = load.audit.totals();
             lines.progress(
-                    "%d s, %s %d of %s: stall %d ms; so far %d confirmed, %d undelivered, %d back, %d out of order; %d sends failed %s"
+                    "%d s, %s %d of %s: stall %d ms (sends %d); so far %d confirmed, %d undelivered, %d back, %d out of order; %d sends failed %s"
                             .formatted(
                                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
                                     kind,
                                     series.rounds(),
                                     victim.node(),
                                     stall,
+                                    ofSends,
                                     totals.confirmed(),
                                     totals.missing(),
                                     totals.back(),

@@ -27,6 +27,7 @@ public final class QuickStart {
                 "-XX:CompileThresholdScaling=4",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:+AllowArchivingWithJavaAgent",
+                "-XX:-BytecodeVerificationRemote",
                 "-Xlog:disable",
                 classDataSharing);
     }
