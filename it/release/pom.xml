@@ -50,6 +50,7 @@
                 <delete file="${folder}.zip"/>
                 <copy file="${io.mpreg:mpreg-ear:ear}" tofile="${folder}/mpreg.ear"/>
                 <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
+                <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
                 <copy todir="${folder}/bin" flatten="true">
                   <fileset dir="../cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>
                 </copy>

@@ -1,4 +1,5 @@
 # Alerting rules for /mpreg/metrics. They expect one scrape job for each cluster.
+# A node's own queues, below mpreg., keep results and messages for absent peers on purpose.
 groups:
   - name: mpreg
     rules:
@@ -21,13 +22,13 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has critical alerts; see /mpreg/api/v1/alerts"}
       - alert: MpregQueueStalled
-        expr: mpreg_queue_oldest_seconds > 300
+        expr: mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"} > 300
         for: 5m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "Queue {{ $labels.queue }} has a message that has waited {{ $value | humanizeDuration }}"}
       - alert: MpregQueueWithoutConsumers
-        expr: mpreg_queue_messages{state="ready"} > 0 and on (job, instance, queue) mpreg_queue_consumers == 0
+        expr: mpreg_queue_messages{state="ready",queue!~"mpreg[.].*"} > 0 and on (job, instance, queue) mpreg_queue_consumers == 0
         for: 10m
         keep_firing_for: 2m
         labels: {severity: warning}

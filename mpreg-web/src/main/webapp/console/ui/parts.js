@@ -1,6 +1,6 @@
 // Small elements that all views use.
 import { useResource } from "../api.js";
-import { list, words } from "../format.js";
+import { count, list, shortened, words } from "../format.js";
 import { html } from "../preact.js";
 import { href } from "../route.js";
 
@@ -30,13 +30,14 @@ export const onSubmit = (action) => (event) => {
 
 export const Notice = ({ level = "bad", children }) => html`<p class="panel notice ${level}" role="status"><span>${children}</span></p>`;
 
-/** Polls an address and passes the data to its child, a function. Shows errors, silent nodes and staleness. */
+/** Polls an address and passes the data to its child, a function. Shows errors, missing parts and staleness. */
 export function Resource({ from, everyMs, children: view }) {
   const { data, error, stale } = useResource(from, everyMs);
   return html`<div aria-busy=${!data && !error}>
     <div>
       ${error && html`<${Notice}>${error.message}<//>`}
       ${data?.unanswered?.length > 0 && html`<${Notice} level="warn">Incomplete: no answer from ${list(data.unanswered)}.<//>`}
+      ${data?.leaderless?.length > 0 && html`<${Notice}>No node serves ${count(data.leaderless.length, "queue")} now: ${shortened(list(data.leaderless), 500)}<//>`}
     </div>
     <div class=${stale ? "stale" : ""}>${data && view(data)}</div>
   </div>`;

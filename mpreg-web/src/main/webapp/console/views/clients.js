@@ -9,15 +9,16 @@ import { actions, derived, List, numeric, prose, text } from "../ui/table.js";
 export function breakerAction(me, breaker, current) {
   const [verb, effect] = current === "CLOSED" ? ["Open", "refused until the breaker is reset"] : ["Reset", "allowed again"];
   return (
-    me.may.includes("transport.breaker") &&
+    me.may.includes(breaker.startsWith("link:") ? "federation.breaker" : "transport.breaker") &&
     confirmed(`${verb} breaker`, `The traffic of ${breaker} will be ${effect}.`, () =>
       request("POST", path`breakers/${breaker}/${verb.toLowerCase()}`),
     )
   );
 }
 
-function decisions({ transaction, count: operations, targets }) {
+function decisions(me, { transaction, count: operations, targets }) {
   const decide = (label, verb, effect) =>
+    me.may.includes(`transaction.${verb}`) &&
     confirmed(
       label,
       `${effect} ${count(operations, "operation")} on ${list(targets)}.`,
@@ -33,7 +34,7 @@ export function Clients({ me }) {
     text("Application", "application"),
     text("Prepared", "preparedAt", time),
     prose("Reason", "reason"),
-    actions((row) => me.may.includes("session.end") && decisions(row)),
+    actions((row) => decisions(me, row)),
   ];
   const sessions = [
     text("Client", "client"),

@@ -19,7 +19,7 @@ const NODES = [
 ];
 const LINKS = [
   text("Cluster", "cluster"),
-  text("State", "up", (up) => state(up ? "UP" : "DOWN")),
+  prose("State", "up", (up, { details }) => (up ? state("UP") : html`${state("DOWN")} <small>${details.lastError}</small>`)),
   text("Gateway", "node"),
   text("Breaker", "breaker", state),
   numeric("Latency", "latencyMs", duration),
@@ -36,13 +36,16 @@ const SETTINGS = [
 
 export const Nodes = () => html`<${List} title="Nodes" from="nodes" columns=${NODES} />`;
 
+const federation = (links) =>
+  links.enabled ? federationMap(links) : html`<div class="panel padded note">No links to other clusters</div>`;
+
 export function Cluster({ me }) {
   const federated = useResource("links", 30_000).data?.enabled;
   return html`<h1>Cluster ${me.cluster}</h1>
     <${Resource} from="nodes?limit=24">${clusterMap}<//>
     <${Nodes} />
     <h2>Federation</h2>
-    ${federated ? html`<${Resource} from="links">${federationMap}<//>` : html`<div class="panel padded note">No links to other clusters</div>`}
+    <${Resource} from="links" everyMs=${8000}>${federation}<//>
     ${federated && html`<${List} title="Links" from="links" columns=${[...LINKS, actions((row) => breakerAction(me, `link:${row.cluster}`, row.breaker))]} />`}`;
 }
 

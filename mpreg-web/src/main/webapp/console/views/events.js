@@ -12,7 +12,7 @@ const TYPE = text("Event", "type", (type, { success }) => (success ? type : html
 const DETAILS = [
   text("Topic or name", "topic", code),
   text("Node", "node", (node, { cluster }) => html`${node} <small>${cluster}</small>`),
-  numeric("Took", "latencyMs", (took) => took > 0 && duration(took)),
+  numeric("Took", "latencyNs", (took) => took > 0 && duration(took / 1e6)),
   actions(({ details, latencyNs, ...event }) => button("Details", () => show(event.type, facts({ ...event, ...details })))),
 ];
 export const EVENT_COLUMNS = [

@@ -28,14 +28,13 @@ export function clusterMap({ items }) {
 }
 
 export function federationMap({ cluster, items: links, edges }) {
-  const down = links.filter((link) => !links.some((other) => other.up && other.cluster === link.cluster));
-  const all = [...edges, ...down.map((link) => ({ from: cluster, to: link.cluster, broken: true }))];
+  const all = [...edges, ...links.map((link) => ({ from: cluster, to: link.cluster, broken: !link.up, latencyMs: link.latencyMs }))];
   const describe = (name) => {
     const link = links.find((candidate) => candidate.cluster === name);
     if (!link) return { name, lines: [name === cluster ? "this cluster" : "through other clusters"] };
     return {
       name,
-      status: down.includes(link) ? "DOWN" : "UP",
+      status: link.up ? "UP" : "DOWN",
       lines: [`breaker ${words(link.breaker)}`, `${number(link.queued)} queued`],
     };
   };

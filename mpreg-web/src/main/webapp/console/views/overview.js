@@ -8,26 +8,27 @@ import { Notice, Resource, tone } from "../ui/parts.js";
 import { Nodes } from "./cluster.js";
 
 const SHOWN = 20;
+const SINCE = / \(since \S+\)$/;
 
-function remedy({ alert, subject }) {
-  if (/queue|dead/.test(alert)) return href("queues", subject);
-  if (/drop|slow/.test(alert)) return href("topics");
-  if (/transaction/.test(alert)) return href("clients");
-  if (/latency|error/.test(alert)) return href("events", "", { system: subject, failed: /error/.test(alert) });
-  return href("cluster");
-}
+const remedy = ({ alert, subjectKind, subject }) =>
+  ({
+    queue: href("queues", subject),
+    transactions: href("clients"),
+    system: href("events", "", { system: subject, failed: alert === "error_rate" }),
+  })[subjectKind] ?? href("cluster");
 
 function Problems() {
   const { data, error, stale } = useResource(`alerts?sort=severity&limit=${SHOWN}`);
-  const health = useResource("health").data;
-  if (error || stale) return html`<h1>State unknown</h1>`;
+  const { data: health, error: noHealth } = useResource("health");
+  if (error || noHealth || stale) return html`<h1>State unknown</h1>`;
   if (!data || !health) return html`<h1 aria-busy="true">Loading…</h1>`;
-  const reasons = health.status === "HEALTHY" || data.total ? [] : health.reasons;
+  // A reason with a start repeats an alert.
+  const reasons = health.status === "HEALTHY" ? [] : health.reasons.filter((reason) => !data.total || !SINCE.test(reason));
   const total = data.total + reasons.length;
   return html`<h1>${total ? count(total, "problem") : "All healthy"}</h1>
     ${data.items.map(
       (alert) => html`<${Notice} level=${tone(alert.severity)}>
-      <a href=${remedy(alert)}>${alert.message.replace(/ \(since \S+\)$/, "")}</a><br />
+      <a href=${remedy(alert)}>${alert.message.replace(SINCE, "")}</a><br />
       <small>${words(alert.severity)} · ${alert.node} · since ${time(alert.since)}</small>
     <//>`,
     )}

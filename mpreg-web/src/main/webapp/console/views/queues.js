@@ -7,7 +7,12 @@ import { link } from "../ui/parts.js";
 import { derived, List, numeric, text } from "../ui/table.js";
 
 export const QUEUE_COLUMNS = [
-  text("Queue", "queue", (name, { paused }) => html`${link("queues", name)} ${paused && html`<small>paused</small>`}`),
+  text(
+    "Queue",
+    "queue",
+    (name, { paused, node }) =>
+      html`${link("queues", name)} <small>${list([name.startsWith("mpreg.") && `on ${node}`, paused && "paused"])}</small>`,
+  ),
   numeric("Ready", "ready"),
   numeric("Unacked", "unacknowledged"),
   numeric("Delayed", "delayed"),

@@ -9,6 +9,7 @@ import io.mpreg.cli.command.CallCommand;
 import io.mpreg.cli.command.ContextCommands;
 import io.mpreg.cli.command.DeadLetterCommands;
 import io.mpreg.cli.command.JournalCommands;
+import io.mpreg.cli.command.LinkCommands;
 import io.mpreg.cli.command.ListCommand;
 import io.mpreg.cli.command.MonitorCommands;
 import io.mpreg.cli.command.QueueCommands;
@@ -17,7 +18,6 @@ import io.mpreg.cli.command.ReplicaCommands;
 import io.mpreg.cli.command.TopCommand;
 import io.mpreg.cli.command.TopicCommands;
 import io.mpreg.cli.connection.Connector;
-import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.wire.DurationText;
 import java.io.FileDescriptor;
@@ -96,7 +96,7 @@ public final class Main {
                     .setOut(new PrintWriter(terminal.out(), true, UTF_8))
                     .setErr(new PrintWriter(terminal.err(), true, UTF_8))
                     .setExecutionExceptionHandler(
-                            (failure, line, parsed) -> terminal.report(CommandFailure.of(failure)))
+                            (failure, line, parsed) -> terminal.report(connector.failure(failure)))
                     .execute(arguments);
         }
     }
@@ -117,7 +117,8 @@ public final class Main {
                 .addSubcommand(new CacheCommands(connector))
                 .addSubcommand(new TopCommand(connector));
         new MonitorCommands(connector).all().forEach(root::addSubcommand);
-        root.addSubcommand(new ReplicaCommands(connector));
+        root.addSubcommand(new ReplicaCommands(connector))
+                .addSubcommand(new LinkCommands(connector));
         ListCommand.nouns(connector).forEach(root::addSubcommand);
         return root.addSubcommand(new JournalCommands(terminal))
                 .addSubcommand(new BenchCommand(connector))

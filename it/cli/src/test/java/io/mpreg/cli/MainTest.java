@@ -199,6 +199,43 @@ class MainTest {
         assertThat(run("context", "ls").out).doesNotContain("prod");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"queue info a", "check"})
+    void anOutageThatTheNodeReportsIsARefusal(String line) {
+        replies.add("{'code':'MPREG-1503','detail':'the owner is away'}");
+        Result result = run(line.split(" "));
+        assertThat(result.exit).isEqualTo(1);
+        assertThat(result.out + result.err).contains("the owner is away").doesNotContain("--on");
+    }
+
+    @Test
+    void aServerWithoutTheWebSocketIsUnreachable() {
+        assertThat(run("pub", "a", "1").exit).isEqualTo(3);
+    }
+
+    @Test
+    void aListNamesWhatAnyOfItsPagesLacks() {
+        replies.add("{'items':[],'cursor':'x','unanswered':['web2']}");
+        replies.add("{'items':[],'unanswered':[],'leaderless':['mail']}");
+        assertThat(run("queue", "ls").err).contains("no answer from web2", "queues now: mail");
+    }
+
+    @Test
+    void aWarningDoesNotHideTheReasonOfACriticalCheck() {
+        replies.add("{'status':'CRITICAL','reasons':['a: calls fail']}");
+        replies.add("{'items':[{'severity':'WARNING','message':'old mail'}]}");
+        replies.add("{'totals':{}}");
+        assertThat(run("check").out).startsWith("MPREG CRITICAL - a: calls fail; old mail |");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"link plan,eu", "link plan --dot,digraph"})
+    void thePlanKeepsItsLines(String line, String first) {
+        replies.add("{'text':'eu\\n us','dot':'digraph\\n us'}");
+        assertThat(run(line.split(" ")).out.lines()).containsExactly(first, " us");
+        assertThat(requests.get(0)).contains("/federation/plan");
+    }
+
     @Test
     void settingsKeepTheirTypes() {
         replies.add("{'queue':'a'}");

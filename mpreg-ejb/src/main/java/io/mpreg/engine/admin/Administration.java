@@ -28,6 +28,7 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -87,14 +88,17 @@ public final class Administration implements AutoCloseable {
     }
 
     private void sampleLater() {
-        platform.timers()
-                .schedule(
-                        MetricHistory.STEP,
-                        () -> {
-                            if (!closed) {
-                                platform.workers().execute(this::sample);
-                            }
-                        });
+        platform.timers().schedule(MetricHistory.STEP, this::sampleOnWorker);
+    }
+
+    private void sampleOnWorker() {
+        try {
+            if (!closed) {
+                platform.workers().execute(this::sample);
+            }
+        } catch (RejectedExecutionException busy) {
+            sampleLater();
+        }
     }
 
     private void sample() {

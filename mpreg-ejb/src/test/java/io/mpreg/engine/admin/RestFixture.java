@@ -29,20 +29,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Simulated nodes with their REST API. Every response is compared with the OpenAPI document. */
-abstract class RestFixture {
+public abstract class RestFixture {
     static final OpenApi API = new OpenApi();
     static final Caller OPERATOR = user("olga", "mpreg-operator");
-    static final Caller VIEWER = user("vera", "mpreg-viewer");
+    protected static final Caller VIEWER = user("vera", "mpreg-viewer");
     static final Caller CLIENT = user("carl", "mpreg-client");
 
     @TempDir Path data;
-    SimulatedNodes nodes;
-    final Map<String, Administration> doors = new HashMap<>();
-    final Map<String, String> keys = new HashMap<>();
+    protected SimulatedNodes nodes;
+    protected final Map<String, Administration> doors = new HashMap<>();
+    protected final Map<String, String> keys = new HashMap<>();
 
     // The circumstances of the next requests, and the last response.
-    String at = "a";
-    Caller caller = OPERATOR;
+    protected String at = "a";
+    protected Caller caller = OPERATOR;
     Map<String, String> conditions = Map.of();
     RestResponse last;
 
@@ -50,7 +50,7 @@ abstract class RestFixture {
         return new Caller("http 127.0.0.1:1", name, Set.of(role), Caller.Origin.REMOTE);
     }
 
-    void start(String... ids) {
+    protected void start(String... ids) {
         nodes =
                 new SimulatedNodes(1, data, given -> configuration(given.identity().node()).node())
                         .inMemory();
@@ -77,17 +77,17 @@ abstract class RestFixture {
     }
 
     @AfterEach
-    void stop() {
+    protected void stop() {
         doors.values().forEach(Administration::close);
         nodes.close();
     }
 
-    void pass(long millis) {
+    protected void pass(long millis) {
         nodes.advance(Duration.ofMillis(millis));
     }
 
     /** Sends a line such as {@code PUT /queues/mail {'maxDepth':5}}. */
-    Row send(String line) {
+    protected Row send(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
         byte[] body =
@@ -117,24 +117,24 @@ abstract class RestFixture {
         return Row.of(answer);
     }
 
-    Row send(int status, String line) {
+    protected Row send(int status, String line) {
         Row answer = send(line);
         assertThat(last.status()).as("%s: %s", line, answer).isEqualTo(status);
         return answer;
     }
 
-    Row get(String path) {
+    protected Row get(String path) {
         return send(200, "GET " + path);
     }
 
-    Row only(String path) {
+    protected Row only(String path) {
         List<Row> items = get(path).rows("items");
         assertThat(items).hasSize(1);
         return items.get(0);
     }
 
     /** Returns one field of the items of all pages. */
-    List<Object> column(String path, String field) {
+    protected List<Object> column(String path, String field) {
         List<Object> values = new ArrayList<>();
         String cursor = "";
         do {
@@ -188,7 +188,7 @@ abstract class RestFixture {
     }
 
     /** Makes a dead letter for each cause. */
-    void kill(String queue, String... causes) {
+    protected void kill(String queue, String... causes) {
         send("PUT /queues/" + queue + " {'maxRetries':0}");
         var consumer =
                 nodes.client(at)

@@ -10,6 +10,29 @@ import org.junit.jupiter.api.Test;
 
 class RestLinksTest extends RestFixture {
     @Test
+    void theLinksAreListedWhileTheirGatewayIsSilent() {
+        start();
+        try (SimulatedFederation clusters = new SimulatedFederation(1)) {
+            clusters.start("a-1", SimulatedFederation.linked("b"));
+            clusters.start("a-2", SimulatedFederation.linked("b"));
+            clusters.start("b", SimulatedFederation.linked("a-1 a-2"));
+            clusters.advance(5_000);
+            doors.put(
+                    "a",
+                    new Administration(
+                            clusters.node("a-2"),
+                            NodeSettings.defaults(new NodeIdentity("a", "a"), data),
+                            nodes.network().group("a").platform(),
+                            List.of()));
+            assertThat(only("/links")).containsEntry("node", "a-1").containsEntry("up", true);
+            clusters.kill("a-1");
+            assertThat(get("/links"))
+                    .containsEntry("total", 1L)
+                    .containsEntry("unanswered", List.of("a-1"));
+        }
+    }
+
+    @Test
     void aLinkIsShownAndItsBreakerOpened() {
         start();
         try (SimulatedFederation clusters = new SimulatedFederation(1)) {

@@ -39,14 +39,6 @@ public final class ListCommand extends BaseCommand implements Runnable {
                 noun(connector, "node", "Members of the cluster.", NODES),
                 noun(
                         connector,
-                        "link",
-                        "Links to other clusters.",
-                        new Table()
-                                .texts("cluster", "node", "up", "breaker")
-                                .number("latency", "latencyMs", Formats::duration)
-                                .numbers("sent", "received", "queued")),
-                noun(
-                        connector,
                         "alert",
                         "Active alerts.",
                         new Table()

@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code timeline}, {@code events}, {@code config} and {@code check}. */
 public final class MonitorCommands extends BaseCommand {
+    private static final int MAX_REASONS = 5;
     private static final Table EVENTS =
             new Table()
                     .time("time", "timestamp")
@@ -30,7 +31,7 @@ public final class MonitorCommands extends BaseCommand {
                                     row.text("type")
                                             + (row.text("success").equals("true") ? "" : " FAILED"))
                     .texts("topic")
-                    .number("took", "latencyMs", Formats::duration)
+                    .number("took", "latencyNs", nanos -> Formats.duration(nanos / 1e6))
                     .text("id", row -> row.text("trackingId"));
 
     /** The states of a monitoring plugin, in the order of their exit codes. */
@@ -126,7 +127,8 @@ public final class MonitorCommands extends BaseCommand {
             try {
                 Row health = rest().get("health");
                 List<Row> alerts =
-                        rest().list("alerts", Row.of("sort", "severity"), 5).rows("items");
+                        rest().list("alerts", Row.of("sort", "severity"), MAX_REASONS)
+                                .rows("items");
                 Row totals = rest().get("overview").row("totals");
                 CheckState state =
                         Stream.concat(
@@ -135,21 +137,32 @@ public final class MonitorCommands extends BaseCommand {
                                 .map(MonitorCommands::state)
                                 .max(Comparator.naturalOrder())
                                 .orElseThrow();
-                String reasons =
-                        alerts.isEmpty()
-                                ? health.text("reasons")
-                                : alerts.stream()
-                                        .map(alert -> alert.text("message"))
-                                        .collect(Collectors.joining("; "));
                 String figures =
                         Stream.of("ready", "unacknowledged", "dead", "connections")
                                 .map(name -> name + "=" + totals.text(name))
                                 .collect(Collectors.joining(" ", " | ", ""));
-                return verdict(state, state == CheckState.OK ? "all healthy" : reasons, figures);
+                return verdict(
+                        state,
+                        state == CheckState.OK ? "all healthy" : reasons(health, alerts),
+                        figures);
             } catch (CommandFailure e) {
-                return verdict(CheckState.UNKNOWN, String.valueOf(e.getMessage()), "");
+                return verdict(
+                        e.isOutage() ? CheckState.WARNING : CheckState.UNKNOWN,
+                        String.valueOf(e.getMessage()),
+                        "");
             }
         }
+    }
+
+    private static String reasons(Row health, List<Row> alerts) {
+        String known = health.text("reasons");
+        return Stream.concat(
+                        health.texts("reasons").stream(),
+                        alerts.stream()
+                                .map(alert -> alert.text("message"))
+                                .filter(message -> !known.contains(message)))
+                .limit(MAX_REASONS)
+                .collect(Collectors.joining("; "));
     }
 
     private static CheckState state(String status) {

@@ -23,13 +23,7 @@ import picocli.CommandLine.Parameters;
 public final class QueueCommands extends BaseCommand {
     static final Table QUEUES =
             new Table()
-                    .text(
-                            "queue",
-                            row ->
-                                    row.text("queue")
-                                            + (row.text("paused").equals("true")
-                                                    ? " (paused)"
-                                                    : ""))
+                    .text("queue", QueueCommands::title)
                     .numbers("ready")
                     .number("unacked", "unacknowledged")
                     .numbers("delayed", "dead")
@@ -49,8 +43,24 @@ public final class QueueCommands extends BaseCommand {
     void ls(
             @Option(names = "--dead", description = "Only those with dead letters.") boolean dead,
             @Mixin ListOptions options) {
-        terminal.table(
-                rest().list("queues", options.query().with("dead", dead), options.limit), QUEUES);
+        Row page = rest().list("queues", options.query().with("dead", dead), options.limit);
+        terminal.table(page, QUEUES);
+        leaderless(page).ifPresent(terminal::note);
+    }
+
+    /** Returns a line with the queues that a page lacks because they have no leader. */
+    static Optional<String> leaderless(Row page) {
+        return Optional.of(page.text("leaderless"))
+                .filter(names -> !names.isEmpty())
+                .map(names -> "No node serves these queues now: " + names);
+    }
+
+    /* A node's own queues have the same names on every node. */
+    private static String title(Row queue) {
+        String name = queue.text("queue");
+        return name
+                + (name.startsWith("mpreg.") ? " on " + queue.text("node") : "")
+                + (queue.text("paused").equals("true") ? " (paused)" : "");
     }
 
     @Command(description = "Shows the figures and settings of a queue.")

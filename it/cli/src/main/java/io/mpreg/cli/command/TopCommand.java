@@ -76,6 +76,7 @@ public final class TopCommand extends BaseCommand implements Callable<Integer> {
                         + (active == 0 ? "no alerts" : Formats.count(active, "alert")));
         alerts.rows("items")
                 .forEach(alert -> lines.add(alert.text("severity") + " " + alert.text("message")));
+        QueueCommands.leaderless(queues).ifPresent(lines::add);
         lines.addAll(rates(overview.row("rates")));
         lines.addAll(ListCommand.NODES.lines(nodes.rows("items"), terminal.width()));
         lines.add("");

@@ -2,6 +2,7 @@ package io.mpreg.cli.connection;
 
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.client.ConnectionState;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -79,6 +80,7 @@ public final class Connector implements AutoCloseable {
     private @Nullable RemoteOptions remote;
     private @Nullable RestClient rest;
     private @Nullable RemoteMpregClient client;
+    private boolean dialled;
 
     public Connector(Terminal terminal) {
         this.terminal = terminal;
@@ -103,9 +105,22 @@ public final class Connector implements AutoCloseable {
     /** Returns the client of the WebSocket protocol. */
     public RemoteMpregClient client() {
         if (client == null) {
+            dialled = true;
             client = MpregClients.connect(remote());
         }
         return client;
+    }
+
+    /**
+     * Converts what a command threw. The client has one code for a lost connection and for an
+     * outage that the node reports.
+     */
+    public CommandFailure failure(Throwable thrown) {
+        CommandFailure failure = CommandFailure.of(thrown);
+        boolean lost = dialled && (client == null || client.state() != ConnectionState.CONNECTED);
+        return lost && failure.isOutage()
+                ? CommandFailure.unreachable(String.valueOf(failure.getMessage()))
+                : failure;
     }
 
     /** Returns the effective options, as a context stores them. */

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,14 +65,17 @@ public final class RestClient {
     /** Reads pages up to a number of items, and returns them as one page. */
     public Row list(String path, Row query, int limit) {
         List<Map<?, ?>> items = new ArrayList<>();
+        Set<String> unanswered = new TreeSet<>();
         Row next = query;
         Row page;
         do {
             page = get(path, next.with("limit", Math.min(PAGE, limit - items.size())));
             page.rows("items").forEach(item -> items.add(item.fields()));
+            unanswered.addAll(page.texts("unanswered"));
             next = query.with("cursor", page.text("cursor"));
         } while (items.size() < limit && !page.text("cursor").isEmpty());
-        return page.with("items", items);
+        Row all = page.with("items", items);
+        return unanswered.isEmpty() ? all : all.with("unanswered", List.copyOf(unanswered));
     }
 
     /** Sends a request; the headers are names and values in turn. */
@@ -92,8 +97,7 @@ public final class RestClient {
         try {
             return reply(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
         } catch (IOException e) {
-            throw CommandFailure.of(
-                    ErrorCode.UNAVAILABLE.id(),
+            throw CommandFailure.unreachable(
                     root
                             + " does not answer: "
                             + Objects.requireNonNullElse(e.getMessage(), "no connection"));
@@ -114,14 +118,12 @@ public final class RestClient {
                     reply.text("code"),
                     reply.text(reply.fields().containsKey("detail") ? "detail" : "message"));
         }
-        ErrorCode code =
-                switch (status) {
-                    case 401 -> ErrorCode.NOT_AUTHENTICATED;
-                    case 403 -> ErrorCode.FORBIDDEN;
-                    default -> ErrorCode.UNAVAILABLE;
-                };
-        throw CommandFailure.of(
-                code.id(), root + " answers with HTTP " + status + " and no reply of a node");
+        String message = root + " answers with HTTP " + status + " and no reply of a node";
+        throw switch (status) {
+            case 401 -> CommandFailure.of(ErrorCode.NOT_AUTHENTICATED.id(), message);
+            case 403 -> CommandFailure.of(ErrorCode.FORBIDDEN.id(), message);
+            default -> CommandFailure.unreachable(message);
+        };
     }
 
     private static Row parsed(byte[] body) {

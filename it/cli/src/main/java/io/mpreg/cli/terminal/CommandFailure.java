@@ -29,17 +29,23 @@ public final class CommandFailure extends RuntimeException {
      * Creates the failure for an error code, and adds the next step where the node cannot know it.
      */
     public static CommandFailure of(String code, String message) {
-        String text = message.replaceFirst("^MPREG-\\d+:? *", "");
-        return switch (ErrorCode.of(code).orElse(ErrorCode.INTERNAL)) {
-            case UNAVAILABLE ->
-                    new CommandFailure(UNREACHABLE, code, text + " (--on chooses the node)");
-            case NOT_AUTHENTICATED ->
-                    new CommandFailure(
-                            REFUSED,
-                            code,
-                            text + "; check --user and its password, or --token-file");
-            default -> new CommandFailure(REFUSED, code, text);
-        };
+        String hint =
+                code.equals(ErrorCode.NOT_AUTHENTICATED.id())
+                        ? "; check --user and its password, or --token-file"
+                        : "";
+        return new CommandFailure(REFUSED, code, withoutCode(message) + hint);
+    }
+
+    /** Creates the failure for a node that gives no answer at all. */
+    public static CommandFailure unreachable(String message) {
+        return new CommandFailure(
+                UNREACHABLE,
+                ErrorCode.UNAVAILABLE.id(),
+                withoutCode(message) + " (--on chooses the node)");
+    }
+
+    private static String withoutCode(String message) {
+        return message.replaceFirst("^MPREG-\\d+:? *", "");
     }
 
     /** Converts whatever a command threw. */
@@ -64,6 +70,11 @@ public final class CommandFailure extends RuntimeException {
                 cause instanceof NoSuchFileException
                         ? "there is no file " + file
                         : "the file " + file + " cannot be used: " + cause);
+    }
+
+    /** Returns whether this is a refusal because something is unavailable for now. */
+    public boolean isOutage() {
+        return exitCode == REFUSED && code.equals(ErrorCode.UNAVAILABLE.id());
     }
 
     int exitCode() {

@@ -38,6 +38,12 @@ public record Row(Map<?, ?> fields) {
                 : Objects.toString(value, "");
     }
 
+    public List<String> texts(String name) {
+        return fields.get(name) instanceof List<?> items
+                ? items.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+
     public double number(String name) {
         return fields.get(name) instanceof Number value ? value.doubleValue() : 0;
     }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
@@ -44,14 +45,20 @@ final class ConnectionResource {
 
     private static Row links(Inquiry in) {
         Row status = in.run("federation.status", new Row());
-        List<Row> edges =
-                status.flag("enabled")
-                                && !status.text("gateway").isEmpty()
-                                && in.permissions().allows(Action.MONITOR, "federation.plan")
-                        ? in.run("federation.plan", new Row()).rows("edges")
-                        : List.of();
+        List<Row> edges = List.of();
+        List<String> unanswered = List.of();
+        if (!status.text("gateway").isEmpty()
+                && status.flag("enabled")
+                && in.permissions().allows(Action.MONITOR, "federation.plan")) {
+            try {
+                edges = in.run("federation.plan", new Row()).rows("edges");
+            } catch (MpregException silent) {
+                // Only the gateway has the graph; its last report of the links is still of use.
+                unanswered = List.of(status.text("gateway"));
+            }
+        }
         return Paging.by("cluster", "cluster")
-                .page(in, status.rows("links").stream().map(link -> link(status, link)), List.of())
+                .page(in, status.rows("links").stream().map(link -> link(status, link)), unanswered)
                 .withFrom(status, "cluster", "enabled")
                 .with("edges", edges);
     }

@@ -54,6 +54,10 @@ final class DeadLetterTask {
                         ? new Row().with("reason", part)
                         : in.given().row("filter");
         RedriveSpec spec = spec(in.given(), Fields.of(filter));
+        if (action.equals("discard") && spec.reason().filter(String::isBlank).isPresent()) {
+            throw MpregRequestException.field(
+                    "filter", "its text is empty; leave it out to discard all dead letters");
+        }
         // An empty list of ids selects nothing, while an absent one selects all.
         boolean none = filter.containsKey("messageIds") && spec.messageIds().isEmpty();
         Predicate<DeadLetterCause> causes =

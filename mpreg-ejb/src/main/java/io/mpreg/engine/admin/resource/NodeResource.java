@@ -13,12 +13,9 @@ import io.mpreg.engine.metric.MetricSnapshot;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.session.spi.OperationActions;
 import io.mpreg.engine.time.Clock;
-import io.mpreg.wire.monitor.MonitorForms;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,10 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The cluster as a whole: overview, health, members, configuration, and the caller's rights. */
+/** The cluster as a whole: overview, members, configuration, and the caller's rights. */
 final class NodeResource {
     private static final Paging NODES = Paging.by("node", "node").searching("state", "version");
-    private static final Paging SETTINGS = Paging.by("key", "key").searching("source").large();
+    private static final Paging SETTINGS =
+            Paging.by("key", "key").searching("value", "source").large();
 
     private final Handlers handlers;
     private final MetricHistory history;
@@ -57,8 +55,6 @@ final class NodeResource {
         handlers.add("getMe", this::me)
                 .add("getOverview", this::overview)
                 .add("overview.part", this::ownOverview)
-                .add("getHealth", this::health)
-                .add("health.part", NodeResource::ownHealth)
                 .add("listNodes", this::nodes)
                 .add("nodes.part", this::ownFigures)
                 .addAt("listSettings", in -> in.text("node"), this::settings);
@@ -149,44 +145,6 @@ final class NodeResource {
                 .with("memoryLimitBytes", (long) now.sum(Metric.MEMORY_LIMIT_BYTES));
     }
 
-    private Row health(Inquiry in) {
-        Handlers.Gathered all = handlers.gather("health.part", in);
-        List<String> reasons = new ArrayList<>();
-        Set<String> states = new HashSet<>();
-        all.byNode()
-                .forEach(
-                        (node, health) -> {
-                            states.add(health.text("status"));
-                            health.list("reasons")
-                                    .forEach(reason -> reasons.add(node + ": " + reason));
-                        });
-        for (String node : all.unanswered()) {
-            states.add("DEGRADED");
-            reasons.add(node + ": it does not answer");
-        }
-        return new Row()
-                .with(
-                        "status",
-                        Stream.of("CRITICAL", "DEGRADED")
-                                .filter(states::contains)
-                                .findFirst()
-                                .orElse("HEALTHY"))
-                .with("reasons", reasons)
-                .with("nodes", List.copyOf(all.byNode().values()))
-                .with("unanswered", all.unanswered());
-    }
-
-    private static Row ownHealth(Inquiry in) {
-        return new Row()
-                .with("node", in.nodeId())
-                .withFrom(
-                        Row.of(MonitorForms.of(in.client().monitor().health())),
-                        "status",
-                        "score",
-                        "reasons",
-                        "systems");
-    }
-
     private Row nodes(Inquiry in) {
         List<Row> members = in.run("cluster.members", new Row()).rows("members");
         Handlers.Gathered all = handlers.gather("nodes.part", in);
@@ -216,7 +174,7 @@ final class NodeResource {
     private Row ownFigures(Inquiry in) {
         Row row = new Row();
         if (in.permissions().allows(Action.MONITOR, "monitor.health")) {
-            row.withFrom(ownHealth(in), "status", "reasons");
+            row.withFrom(HealthResource.ofNode(in), "status", "reasons");
         }
         if (in.permissions().allows(Action.MONITOR, "monitor.metrics")) {
             MetricHistory.Rates rates = history.rates();

@@ -27,6 +27,7 @@ public final class Resources {
         new ConnectionResource(handlers).register();
         new TransactionResource(handlers).register();
         new EventResource(handlers, platform.clock()).register();
+        HealthResource.register(handlers);
         MessageResource.register(handlers);
         TopicResource.register(handlers);
         ReplicaResource.register(handlers);
