@@ -6,7 +6,6 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
-import io.mpreg.engine.cache.cluster.FederatedInvalidation;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.PeerOutbox;
 import io.mpreg.engine.cache.member.ClusterPeers;
@@ -148,9 +147,6 @@ public final class CacheEngine implements AutoCloseable {
                         node,
                         settings.coordination().analyticsInterval());
         monitor.counts(MpregSystem.CACHE, regions::uses);
-        subscribe(
-                FederatedInvalidation.pattern(node.cluster()),
-                new FederatedInvalidation(node.cluster(), cascade));
         for (InvalidationTrigger trigger : settings.triggers()) {
             // Equal on all nodes, so that a rule ignores the events that it caused on any of them.
             String id =

@@ -9,6 +9,7 @@ import io.mpreg.api.federation.FederationStatus;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.cache.CacheEngine;
+import io.mpreg.engine.federation.carrier.Announcer;
 import io.mpreg.engine.federation.carrier.ArrivalHandler;
 import io.mpreg.engine.federation.carrier.CacheCarrier;
 import io.mpreg.engine.federation.carrier.CallCarrier;
@@ -20,6 +21,7 @@ import io.mpreg.engine.federation.carrier.TimelineCarrier;
 import io.mpreg.engine.federation.carrier.TopicCarrier;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.LinkQueues;
+import io.mpreg.engine.federation.durable.OfferedQueues;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.GatewayDesk;
 import io.mpreg.engine.federation.relay.Relay;
@@ -87,6 +89,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
     private final GatewayDesk desk;
     private final LinkQueues queues;
     private final ExportExplainer explainer;
+    private final Announcer announcer;
 
     private FederationEngine(FederationHost host, LocalInterests interests, Participants systems) {
         this.host = host;
@@ -94,7 +97,8 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         rules = new RuleBook(host, directory);
         relay = new Relay(host, directory);
         desk = new GatewayDesk(host, relay);
-        queues = new LinkQueues(host, directory, relay);
+        queues = new LinkQueues(host, directory, relay, systems.queues::replicas);
+        OfferedQueues.keep(host, directory);
         explainer = new ExportExplainer(host, directory);
         ForeignCalls rpc = systems.rpc.foreignCalls();
         TopicCarrier topics =
@@ -114,7 +118,13 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                         sends::arrive,
                         FederationKind.CACHE,
                         changes::arrive));
-        OfferResponder.register(host, directory, relay, interests, rpc);
+        announcer =
+                new Announcer(
+                        host,
+                        directory,
+                        relay,
+                        OfferResponder.register(host, directory, relay, interests, rpc));
+        host.node.router().federate(announcer);
         TimelineCarrier.register(host, relay);
         host.node
                 .monitor()
@@ -144,6 +154,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                             host.linkLoop.runOn(threads);
                             host.storeLoop.runOn(threads);
                         });
+        announcer.blockWith(dialler::await);
         relay.start(dialler);
     }
 
@@ -182,6 +193,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         rules.check(rule);
         desk.check(rule);
         rules.put(rule);
+        announcer.awaitOffers();
     }
 
     @Override
@@ -230,6 +242,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
 
     @Override
     public void close() {
+        announcer.close();
         relay.close();
         host.storeLoop.close();
         queues.close();

@@ -327,7 +327,20 @@ public final class Exchange implements AutoCloseable {
                 handle.pending().ifPresent(publisher::awaitOthers);
             }
         }
+        if (context.caller().origin() != Caller.Origin.NODE) {
+            shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
+        }
         return handle;
+    }
+
+    private static void announce(
+            Router.OtherClusters clusters, SubscriptionTerms terms, SubscriptionHandle handle) {
+        CompletableFuture<Void> known = clusters.announce(terms.patterns().patterns());
+        if (!handle.listener().isBatched()) {
+            clusters.await(known);
+        } else if (!known.isDone()) {
+            handle.readyAfter(CompletableFuture.allOf(handle.pending().orElse(known), known));
+        }
     }
 
     List<UnifiedMessage> latest(TopicPattern pattern, int limit) {

@@ -110,6 +110,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
             permissions.authorize(Action.ADMINISTER, spec.name());
         }
         if (engine.create(spec, permissions)) {
+            engine.announce(context.caller());
             return true;
         }
         // A remote client learns of the differences itself.
@@ -214,6 +215,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
         queue.save();
         shared.router.awaitAnnounced();
         if (changes) {
+            engine.announce(context.caller());
             shared.events.bound(binding, context.caller());
         }
     }

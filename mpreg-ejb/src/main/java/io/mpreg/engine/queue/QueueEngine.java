@@ -138,6 +138,13 @@ public final class QueueEngine implements AutoCloseable {
         return exported;
     }
 
+    /** Waits until other clusters know the queue or binding that a client has made. */
+    void announce(Caller maker) {
+        if (maker.origin() != Caller.Origin.NODE) {
+            shared.router.otherClusters().ifPresent(others -> others.await(others.announceAll()));
+        }
+    }
+
     /** Returns the replicated queues. */
     public QueueReplication replication() {
         return replication;

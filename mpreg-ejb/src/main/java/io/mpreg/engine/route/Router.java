@@ -5,6 +5,8 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -110,4 +112,26 @@ public interface Router {
 
     /** Waits for {@link #announced}. */
     default void awaitAnnounced() {}
+
+    /** Returns the clusters that send to this one; empty without federation. */
+    default Optional<OtherClusters> otherClusters() {
+        return Optional.empty();
+    }
+
+    /** The federated clusters, which send only to receivers that they know. */
+    interface OtherClusters {
+        /**
+         * Returns a future that completes when they know the present receivers of some names, or
+         * have had their time to. It never fails.
+         */
+        CompletableFuture<Void> announce(Collection<TopicPattern> names);
+
+        /** Announces the receivers of all names. */
+        default CompletableFuture<Void> announceAll() {
+            return announce(List.of(TopicPattern.of("#")));
+        }
+
+        /** Waits for an announcement. */
+        void await(CompletableFuture<?> announcement);
+    }
 }

@@ -45,6 +45,7 @@ public final class UnifiedRouter implements Router {
 
     private volatile @Nullable ClusterRouting cluster;
     private volatile @Nullable InterestObserver observer;
+    private volatile @Nullable OtherClusters otherClusters;
 
     /** The registrations between {@link #expectCluster} and {@link #join}. */
     private volatile @Nullable Set<Entry> early;
@@ -90,6 +91,16 @@ public final class UnifiedRouter implements Router {
     /** Sets the observer of all later registrations. */
     public void observe(InterestObserver of) {
         observer = of;
+    }
+
+    /** Connects the router to other clusters. */
+    public void federate(OtherClusters others) {
+        otherClusters = others;
+    }
+
+    @Override
+    public Optional<OtherClusters> otherClusters() {
+        return Optional.ofNullable(otherClusters);
     }
 
     private void announce(TopicPattern pattern, Interest interest, boolean added) {
@@ -347,6 +358,12 @@ public final class UnifiedRouter implements Router {
                         query,
                         policies.first(topic, kind, query.effectivePriority()).policy())
                 .limit(new Entry(DEFAULT.pattern(), interest), interest.reach());
+    }
+
+    /** Returns whether the policy for a message prefers local receivers. */
+    public boolean prefersLocal(TopicName topic, MessageKind kind, Priority priority) {
+        PolicyTable now = policies;
+        return !now.list().isEmpty() && now.first(topic, kind, priority).policy().preferLocal();
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {

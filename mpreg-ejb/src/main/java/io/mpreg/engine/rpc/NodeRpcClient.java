@@ -18,6 +18,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.provider.Providers;
@@ -51,15 +52,18 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
 
     private final Supplier<DurableCalls> durable;
     private final ClientContext context;
+    private final Router router;
     private final @Nullable ClusterRpc cluster;
 
     NodeRpcClient(
+            Router router,
             OpenRequests requests,
             ClientFunctions registry,
             Providers providers,
             Supplier<DurableCalls> durable,
             ClientContext context,
             @Nullable ClusterRpc cluster) {
+        this.router = router;
         this.cluster = cluster;
         this.requests = requests;
         this.registry = registry;
@@ -176,6 +180,7 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
         if (cluster != null) {
             cluster.requests().await(cluster.announced());
         }
+        router.otherClusters().ifPresent(others -> others.await(others.announceAll()));
         return registration;
     }
 
@@ -186,7 +191,10 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
 
     @Override
     public CompletableFuture<?> announced() {
-        return cluster == null ? CompletableFuture.completedFuture(true) : cluster.announced();
+        CompletableFuture<?> here =
+                cluster == null ? CompletableFuture.completedFuture(true) : cluster.announced();
+        Optional<Router.OtherClusters> others = router.otherClusters();
+        return others.isEmpty() ? here : CompletableFuture.allOf(here, others.get().announceAll());
     }
 
     @Override

@@ -146,6 +146,7 @@ public final class RpcEngine implements AutoCloseable {
     public RpcClient client(ClientContext context) {
         ClusterRpc peers = cluster;
         return new NodeRpcClient(
+                host.router(),
                 requests,
                 new ClientFunctions(
                         host,

@@ -59,20 +59,23 @@ class RoutingPoliciesTest {
                         "mpreg.router.policy.near",
                         KEYS.get("mpreg.router.policy.near"),
                         "mpreg.router.policy.far",
-                        "orders.#");
+                        "orders.#",
+                        "mpreg.cache.invalidate-on",
+                        "catalog.changed c key k");
+        NodeSettings given =
+                NodeConfiguration.read(key -> Optional.ofNullable(read.get(key)), KEYS.keySet())
+                        .node();
         return new NodeSettings(
                 all.identity(),
                 all.data(),
                 all.memory(),
                 all.gate(),
-                NodeConfiguration.read(key -> Optional.ofNullable(read.get(key)), KEYS.keySet())
-                        .node()
-                        .router(),
+                given.router(),
                 all.rpc(),
                 all.pubSub(),
                 all.queue(),
                 all.journal(),
-                all.cache(),
+                given.cache(),
                 all.monitor(),
                 all.session(),
                 ClusterSettings.defaults());
@@ -194,7 +197,7 @@ class RoutingPoliciesTest {
     void namesTheSystemOfCacheListeners() {
         CacheClient cache = node.direct.cache("c");
         cache.put("k", 1);
-        assertThat(node.direct.explain("mpreg.cache.federation.sync.other.c").receivers())
+        assertThat(node.direct.explain("catalog.changed").receivers())
                 .extracting(Explanation.Receiver::system)
                 .containsExactly(MpregSystem.CACHE);
         assertThat(MessageKind.values()).hasSameSizeAs(RouteKind.values());

@@ -12,6 +12,7 @@ import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.federation.spi.FederationSettings;
+import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.queue.MemoryStore;
@@ -117,11 +118,23 @@ public final class SimulatedFederation implements AutoCloseable {
                                 : Optional.empty(),
                         alone ? Optional.empty() : Optional.of(group));
         nodes.put(id, node);
-        port(id).start((cluster, url, listener) -> dial(id, url.getSchemeSpecificPart(), listener));
+        port(id).start(
+                        new LinkDialler() {
+                            @Override
+                            public CompletionStage<Channel> dial(
+                                    String cluster, URI url, LinkListener listener) {
+                                return connect(id, url.getSchemeSpecificPart(), listener);
+                            }
+
+                            @Override
+                            public void await(CompletableFuture<?> future) {
+                                until(future::isDone);
+                            }
+                        });
         return client(id);
     }
 
-    private CompletionStage<Channel> dial(String from, String to, LinkListener listener) {
+    private CompletionStage<Channel> connect(String from, String to, LinkListener listener) {
         End near = new End(from, to);
         if (!nodes.containsKey(to) || near.isCut()) {
             return CompletableFuture.failedFuture(

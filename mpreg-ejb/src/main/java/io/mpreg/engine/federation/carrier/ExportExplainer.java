@@ -2,6 +2,7 @@ package io.mpreg.engine.federation.carrier;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Priority;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.federation.core.FederationHost;
@@ -11,6 +12,7 @@ import io.mpreg.engine.federation.rule.CompiledRule;
 import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.federation.rule.ExportTable;
 import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,14 +101,19 @@ public final class ExportExplainer {
                 kind == MessageKind.QUEUE
                         ? export.bound() || !export.current()
                         : export.wants(guarantee);
-        return wanted
-                ? host.node
-                        .router()
-                        .limit(
-                                TopicName.of(topic),
-                                kind,
-                                new ClusterInterest(export.target().reach()))
-                : "the cluster has no receiver for '" + export.name() + "'";
+        if (!wanted) {
+            return "the cluster has no receiver for '" + export.name() + "'";
+        }
+        UnifiedRouter router = host.node.router();
+        TopicName name = TopicName.of(topic);
+        boolean kept =
+                kind == MessageKind.QUEUE
+                        ? LocalPreference.keepsSend(router, name)
+                        : LocalPreference.keepsPublication(
+                                router, name, Priority.NORMAL, guarantee, export);
+        return kept
+                ? "the policy prefers local receivers"
+                : router.limit(name, kind, new ClusterInterest(export.target().reach()));
     }
 
     private static String why(Export export) {

@@ -20,12 +20,17 @@ import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.topic.NamePatterns;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,7 +38,8 @@ import java.util.stream.Stream;
  * Answers the questions of other clusters, and sends them each later change. A cluster learns only
  * of receivers that its rules name and that it may reach.
  *
- * <p><b>Threads.</b> Confined to the store loop, except for the arrival of questions.
+ * <p><b>Threads.</b> Confined to the store loop, except for {@link #announce} and the arrival of
+ * signals.
  */
 public final class OfferResponder {
 
@@ -54,6 +60,17 @@ public final class OfferResponder {
     private final ForeignCalls rpc;
     private final ForeignIdentity<Permissions> permissions;
     private final Map<String, Asked> askers = new ConcurrentHashMap<>();
+
+    /** The offers that their clusters have not adopted yet, by cluster and number. */
+    private final Map<Map.Entry<String, Long>, CompletableFuture<Void>> underWay =
+            new ConcurrentHashMap<>();
+
+    /** The outcome of the next run of {@link #announceNow}. */
+    private final AtomicReference<CompletableFuture<Void>> announcement =
+            new AtomicReference<>(new CompletableFuture<>());
+
+    private final Runnable announceLater;
+    private long offers;
     private boolean pausing;
     private boolean due;
 
@@ -69,9 +86,10 @@ public final class OfferResponder {
         this.interests = interests;
         this.rpc = rpc;
         permissions = new ForeignIdentity<>(host, ClientContext::permissions);
+        announceLater = host.storeLoop.coalescing(this::announceNow);
     }
 
-    public static void register(
+    public static OfferResponder register(
             FederationHost host,
             ClusterDirectory directory,
             Relay relay,
@@ -86,6 +104,11 @@ public final class OfferResponder {
                         update.run();
                     }
                 });
+        relay.on(
+                Envelope.Type.ADOPTED,
+                adopted ->
+                        responder.settle(
+                                Map.entry(adopted.source(), adopted.reference().sequence())));
         interests.onChange(
                 () -> {
                     if (!responder.askers.isEmpty()) {
@@ -93,8 +116,35 @@ public final class OfferResponder {
                     }
                 });
         directory.onChange(update);
-        // New queues cause no event.
+        // Nobody announces deleted queues, or those that a send creates.
         host.storeLoop.every(host.settings.heartbeat(), update);
+        return responder;
+    }
+
+    /**
+     * Returns a future that completes when the clusters that ask for some names have adopted the
+     * present offers.
+     */
+    CompletableFuture<Void> announce(Collection<TopicPattern> names) {
+        if (askers.values().stream()
+                .flatMap(asked -> asked.question.items().stream())
+                .noneMatch(item -> names.stream().anyMatch(item.pattern()::overlaps))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> next = Objects.requireNonNull(announcement.get());
+        announceLater.run();
+        return next;
+    }
+
+    private void announceNow() {
+        CompletableFuture<Void> known = announcement.getAndSet(new CompletableFuture<>());
+        sendOffers();
+        CompletableFuture.allOf(underWay.values().toArray(CompletableFuture<?>[]::new))
+                .thenAccept(known::complete);
+    }
+
+    private void settle(Map.Entry<String, Long> offer) {
+        Optional.ofNullable(underWay.remove(offer)).ifPresent(adopted -> adopted.complete(null));
     }
 
     private boolean isNews(Envelope envelope) {
@@ -118,14 +168,7 @@ public final class OfferResponder {
             return;
         }
         long begun = host.clock.nanos();
-        List<String> names = host.ownQueues(Runnable::run).list();
-        for (Asked asked : askers.values()) {
-            byte[] offer = Records.write(offer(asked, names)::write);
-            long digest = Records.digest(offer);
-            if (asked.held.getAndSet(digest) != digest) {
-                relay.send(asked.envelope.answer(Envelope.Type.OFFER, offer));
-            }
-        }
+        sendOffers();
         pausing = true;
         host.storeLoop.after(
                 MIN_PAUSE.plusNanos(
@@ -136,6 +179,22 @@ public final class OfferResponder {
                         update();
                     }
                 });
+    }
+
+    private void sendOffers() {
+        List<String> names = host.ownQueues(Runnable::run).list();
+        for (Asked asked : askers.values()) {
+            byte[] offer = Records.write(offer(asked, names)::write);
+            long digest = Records.digest(offer);
+            if (asked.held.getAndSet(digest) != digest) {
+                Map.Entry<String, Long> key = Map.entry(asked.envelope.source(), ++offers);
+                if (directory.table().cluster(key.getKey()).isReachable()) {
+                    underWay.put(key, new CompletableFuture<>());
+                    host.storeLoop.after(Announcer.MAX_WAIT, () -> settle(key));
+                }
+                relay.send(asked.envelope.answer(Envelope.Type.OFFER, offer).at(offers));
+            }
+        }
     }
 
     private Offer offer(Asked asked, List<String> queueNames) {

@@ -33,10 +33,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Sends to and from the queues of other clusters.
@@ -53,6 +56,7 @@ public final class QueueCarrier implements QueueExport {
     private final FederationHost host;
     private final ClusterDirectory directory;
     private final LinkQueues queues;
+    private final Random random;
     private final ForeignIdentity<QueueClient> clients;
     private final AtomicIntegerArray turns = new AtomicIntegerArray(ROTATIONS);
 
@@ -60,6 +64,7 @@ public final class QueueCarrier implements QueueExport {
         this.host = host;
         this.directory = directory;
         this.queues = queues;
+        random = new Random(host.newSeries());
         clients = new ForeignIdentity<>(host, host.node.queues());
     }
 
@@ -161,7 +166,9 @@ public final class QueueCarrier implements QueueExport {
         List<Export> possible =
                 all.stream().filter(export -> export.bound() || !export.current()).toList();
         if (strategy == SendStrategy.FANOUT_ALL) {
-            return to(possible, here);
+            return LocalPreference.keepsSend(host.node.router(), TopicName.of(topic))
+                    ? Diversion.NONE
+                    : to(possible, here);
         }
         if (here || possible.isEmpty()) {
             return Diversion.NONE;
@@ -171,11 +178,33 @@ public final class QueueCarrier implements QueueExport {
         Export best = Collections.max(possible, surest);
         List<Export> equal =
                 possible.stream().filter(export -> surest.compare(export, best) == 0).toList();
-        int turn =
-                strategy == SendStrategy.PRIORITY_WEIGHTED
-                        ? 0
-                        : turns.getAndIncrement(Math.floorMod(topic.hashCode(), ROTATIONS));
-        return to(List.of(equal.get(Math.floorMod(turn, equal.size()))), false);
+        return to(
+                List.of(
+                        switch (strategy) {
+                            case PRIORITY_WEIGHTED -> equal.get(0);
+                            case RANDOM_SELECTION -> equal.get(random.nextInt(equal.size()));
+                            case LOAD_BALANCED -> inTurn(topic, leastQueued(equal));
+                            default -> inTurn(topic, equal);
+                        }),
+                false);
+    }
+
+    private Export inTurn(String topic, List<Export> all) {
+        int turn = turns.getAndIncrement(Math.floorMod(topic.hashCode(), ROTATIONS));
+        return all.get(Math.floorMod(turn, all.size()));
+    }
+
+    private List<Export> leastQueued(List<Export> all) {
+        return all.size() == 1
+                ? all
+                : all.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        export -> queues.depth(export.cluster()),
+                                        TreeMap::new,
+                                        Collectors.toList()))
+                        .firstEntry()
+                        .getValue();
     }
 
     private Diversion to(List<Export> chosen, boolean here) {

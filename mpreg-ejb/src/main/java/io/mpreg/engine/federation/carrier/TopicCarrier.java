@@ -2,6 +2,7 @@ package io.mpreg.engine.federation.carrier;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Priority;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
@@ -99,7 +100,7 @@ public final class TopicCarrier implements PublicationExport {
         if (all.isEmpty() || ForeignIdentity.isForeign(publisher)) {
             return 0;
         }
-        List<Export> chosen = choose(all, message.guarantee(), targets);
+        List<Export> chosen = choose(all, message, targets);
         chosen.forEach(export -> send(export, outbound(message, export, all), chosen.size() > 1));
         return chosen.size();
     }
@@ -110,8 +111,7 @@ public final class TopicCarrier implements PublicationExport {
         if (all.isEmpty() || ForeignIdentity.isForeign(publisher)) {
             return Optional.empty();
         }
-        List<Export> chosen =
-                choose(all, message.guarantee(), host.node.router().route(message).targets());
+        List<Export> chosen = choose(all, message, host.node.router().route(message).targets());
         if (chosen.isEmpty()) {
             return Optional.empty();
         }
@@ -159,15 +159,33 @@ public final class TopicCarrier implements PublicationExport {
     }
 
     /* The route has applied the policies and the header targetCluster. */
-    private static List<Export> choose(
-            List<Export> all, Guarantee guarantee, List<Target> targets) {
+    private List<Export> choose(List<Export> all, UnifiedMessage message, List<Target> targets) {
+        // A guaranteed message goes to the cluster that it names even without a known receiver;
+        // otherwise this cluster's queues would get it.
+        boolean named = message.targetCluster().isPresent();
         List<Export> chosen = new ArrayList<>(all.size());
         for (Export export : all) {
-            if (export.wants(guarantee) && isRouted(export.cluster(), targets)) {
+            boolean wanted =
+                    named
+                            ? message.guarantee() != Guarantee.FIRE_AND_FORGET
+                                    || export.wants(message.guarantee())
+                            : isWanted(
+                                    export,
+                                    message.topic(),
+                                    message.priority(),
+                                    message.guarantee());
+            if (wanted && isRouted(export.cluster(), targets)) {
                 chosen.add(export);
             }
         }
         return chosen;
+    }
+
+    private boolean isWanted(
+            Export export, TopicName topic, Priority priority, Guarantee guarantee) {
+        return export.wants(guarantee)
+                && !LocalPreference.keepsPublication(
+                        host.node.router(), topic, priority, guarantee, export);
     }
 
     private static boolean isRouted(String cluster, List<Target> targets) {
@@ -268,14 +286,20 @@ public final class TopicCarrier implements PublicationExport {
         if (open.isEmpty()) {
             return here;
         }
+        TopicName topic = TopicName.of(message.name());
+        List<Target> targets =
+                host.node.router().route(topic, MessageKind.PUBSUB, message.priority()).targets();
         List<Export> chosen =
-                choose(
-                        open,
-                        message.guarantee(),
-                        host.node
-                                .router()
-                                .route(TopicName.of(message.name()), MessageKind.PUBSUB)
-                                .targets());
+                open.stream()
+                        .filter(one -> isRouted(one.cluster(), targets))
+                        .filter(
+                                one ->
+                                        isWanted(
+                                                one,
+                                                topic,
+                                                message.priority(),
+                                                message.guarantee()))
+                        .toList();
         CompletableFuture<?> stored = here;
         for (Export export : chosen) {
             FederationMessage onward =

@@ -78,6 +78,12 @@ public final class StateLog {
                 .toCompletableFuture();
     }
 
+    /** Stores a snapshot in the place of all records. */
+    public CompletableFuture<?> replace() {
+        records = RECORDS_PER_SNAPSHOT;
+        return append(new byte[0]);
+    }
+
     private void hold(Delivery<Payload> record) {
         if (record.headers().get(SNAPSHOT).isPresent()) {
             held.forEach(Delivery::ack);

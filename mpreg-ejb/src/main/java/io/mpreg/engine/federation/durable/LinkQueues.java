@@ -8,6 +8,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.HopStrategy;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * This node's durable queues for other clusters, one for each target. A message leaves its queue
@@ -53,10 +55,20 @@ public final class LinkQueues {
     private final Relay relay;
     private final QueueClient queues;
     private final Quorums quorums;
+    private final ToIntFunction<QueueSpec> replicas;
     private final Map<String, StreamSender> senders = new ConcurrentHashMap<>();
 
-    /** Resumes the stored queues. */
-    public LinkQueues(FederationHost host, ClusterDirectory directory, Relay relay) {
+    /**
+     * Resumes the stored queues.
+     *
+     * @param replicas gives the configured number of replicas of a queue
+     */
+    public LinkQueues(
+            FederationHost host,
+            ClusterDirectory directory,
+            Relay relay,
+            ToIntFunction<QueueSpec> replicas) {
+        this.replicas = replicas;
         this.host = host;
         this.directory = directory;
         this.relay = relay;
@@ -126,6 +138,16 @@ public final class LinkQueues {
             return;
         }
         QueueSpec spec = FederationHost.ownQueue(PREFIX + cluster, host.settings.queueDepth());
+        if (replicas.applyAsInt(QueueSpec.builder(spec.name()).durability(Durability.DISK).build())
+                > 1) {
+            host.events.warn(
+                    "queue '" + spec.name() + "' is not replicated",
+                    MpregException.of(
+                            ErrorCode.BAD_CONFIGURATION,
+                            "mpreg.queue.replicas does not apply to link queues, whose messages are lost with this node's disk; to accept that, put "
+                                    + PREFIX
+                                    + "*=1 first"));
+        }
         if (queues.info(spec.name()).isPresent()) {
             queues.configure(spec);
         } else {
@@ -202,18 +224,15 @@ public final class LinkQueues {
     /** Returns the unacknowledged messages by target. */
     public Map<String, Long> depths() {
         Map<String, Long> depths = new TreeMap<>();
-        senders.keySet()
-                .forEach(
-                        cluster ->
-                                queues.info(PREFIX + cluster)
-                                        .ifPresent(
-                                                info ->
-                                                        depths.put(
-                                                                cluster,
-                                                                info.stats().depth()
-                                                                        + info.stats()
-                                                                                .inFlight())));
+        senders.keySet().forEach(cluster -> depths.put(cluster, depth(cluster)));
         return depths;
+    }
+
+    /** Returns the number of unacknowledged messages for a cluster. */
+    public long depth(String cluster) {
+        return queues.info(PREFIX + cluster)
+                .map(info -> info.stats().depth() + info.stats().inFlight())
+                .orElse(0L);
     }
 
     /** Reports the messages that wait for their acknowledgement. */

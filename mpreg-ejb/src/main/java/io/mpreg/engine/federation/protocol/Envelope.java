@@ -51,6 +51,8 @@ public record Envelope(
         QUESTION,
         /** The request for a timeline. */
         TIMELINE,
+        /** The confirmation that all nodes of the source know an offer. */
+        ADOPTED,
         OFFER,
         /** The confirmation of a stream up to a sequence number. */
         ACK,
@@ -134,6 +136,18 @@ public record Envelope(
         all.add(source());
         all.addAll(path);
         return new Envelope(type, all, reference, ageMs, shared || redundant, body, content);
+    }
+
+    /** Returns a copy with another position in its exchange. */
+    public Envelope at(long sequence) {
+        return new Envelope(
+                type,
+                route,
+                new Reference(reference.node, reference.number, sequence),
+                ageMs,
+                shared,
+                body,
+                content);
     }
 
     /** Returns an answer that takes the same way back. */

@@ -154,6 +154,14 @@ final class ClusterSurvey {
             publish(List.of(known.with(Offer.read(Records.read(envelope.body())))));
             offerDigests.put(known.name(), Records.digest(envelope.body()));
             announce("sync", known);
+            host.node
+                    .router()
+                    .announced()
+                    .thenRunAsync(
+                            () ->
+                                    sender.accept(
+                                            envelope.answer(Envelope.Type.ADOPTED, Records.EMPTY)),
+                            host.linkLoop);
         }
     }
 

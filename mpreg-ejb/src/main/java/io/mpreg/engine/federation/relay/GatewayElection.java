@@ -39,35 +39,28 @@ final class GatewayElection {
                         .cluster()
                         .map(Cluster::self)
                         .orElseGet(() -> new Member(host.node.info().node(), 0));
-        host.node
-                .cluster()
-                .ifPresent(
-                        cluster -> {
-                            Runnable again = host.linkLoop.coalescing(this::elect);
-                            cluster.onLost(member -> again.run());
-                            cluster.catalog()
-                                    .watch(Relay.GATEWAYS, (owner, key, value) -> again.run());
-                            cluster.catalog()
-                                    .watch(
-                                            ClusterSurvey.KIND,
-                                            (owner, name, value) ->
-                                                    host.linkLoop.execute(
-                                                            () -> {
-                                                                if (owner.equals(active)) {
-                                                                    directory.update(
-                                                                            List.of(
-                                                                                    value == null
-                                                                                            ? directory
-                                                                                                    .table()
-                                                                                                    .cluster(
-                                                                                                            name)
-                                                                                                    .lost()
-                                                                                            : RemoteCluster
-                                                                                                    .of(
-                                                                                                            value)));
-                                                                }
-                                                            }));
-                        });
+        host.node.cluster().ifPresent(this::join);
+    }
+
+    private void join(Cluster cluster) {
+        Runnable again = host.linkLoop.coalescing(this::elect);
+        cluster.onLost(member -> again.run());
+        cluster.catalog().watch(Relay.GATEWAYS, (owner, key, value) -> again.run());
+        cluster.catalog()
+                .watch(
+                        ClusterSurvey.KIND,
+                        (owner, name, value) ->
+                                host.linkLoop.execute(() -> described(owner, name, value)));
+    }
+
+    private void described(Member owner, String name, byte @Nullable [] value) {
+        if (owner.equals(active)) {
+            directory.update(
+                    List.of(
+                            value == null
+                                    ? directory.table().cluster(name).lost()
+                                    : RemoteCluster.of(value)));
+        }
     }
 
     /** Makes this node a candidate. */

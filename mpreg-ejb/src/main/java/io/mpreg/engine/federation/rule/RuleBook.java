@@ -92,24 +92,20 @@ public final class RuleBook {
                                                 (owner, id, value) -> {
                                                     if (value != null && adopt(value)) {
                                                         host.storeLoop.execute(
-                                                                () ->
-                                                                        store(value)
-                                                                                .whenComplete(
-                                                                                        (stored,
-                                                                                                failure) -> {
-                                                                                            if (failure
-                                                                                                    != null) {
-                                                                                                host
-                                                                                                        .events
-                                                                                                        .warn(
-                                                                                                                "a rule was not stored",
-                                                                                                                FederationHost
-                                                                                                                        .typed(
-                                                                                                                                failure));
-                                                                                            }
-                                                                                        }));
+                                                                () -> storeAdopted(value));
                                                     }
                                                 }));
+    }
+
+    private void storeAdopted(byte[] record) {
+        store(record)
+                .whenComplete(
+                        (stored, failure) -> {
+                            if (failure != null) {
+                                host.events.warn(
+                                        "a rule was not stored", FederationHost.typed(failure));
+                            }
+                        });
     }
 
     /** Throws if a rule is invalid or cannot be added. */

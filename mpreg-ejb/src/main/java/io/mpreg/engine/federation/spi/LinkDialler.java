@@ -3,6 +3,7 @@ package io.mpreg.engine.federation.spi;
 import io.mpreg.engine.transport.spi.Channel;
 import java.net.URI;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -25,6 +26,11 @@ public interface LinkDialler {
 
     /** Closes a link's breaker. */
     default void reset(String cluster) {}
+
+    /** Blocks until a future that depends on the links is complete. */
+    default void await(CompletableFuture<?> future) {
+        future.join();
+    }
 
     /**
      * Returns threads that run no application code, so that functions that wait for another cluster
