@@ -27,8 +27,8 @@ import io.mpreg.api.transaction.TransactionClient;
  * }</pre>
  *
  * <p>The same interface works in the node's own server, through the bridge, and over WebSocket; see
- * {@link #attachment()}. The nodes of a cluster share functions and publications; queues and caches
- * are per node.
+ * {@link #attachment()}. The nodes of a cluster share functions, publications, queues and cache
+ * regions.
  *
  * <p><b>Threads.</b> Thread-safe.
  *

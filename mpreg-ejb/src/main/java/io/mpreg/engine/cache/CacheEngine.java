@@ -148,7 +148,7 @@ public final class CacheEngine implements AutoCloseable {
                         settings.coordination().analyticsInterval());
         monitor.counts(MpregSystem.CACHE, regions::uses);
         for (InvalidationTrigger trigger : settings.triggers()) {
-            // Equal on all nodes, so that a rule ignores the events that it caused on any of them.
+            // The same rule has the same id on all nodes.
             String id =
                     "cache-rule-"
                             + UUID.nameUUIDFromBytes(

@@ -74,7 +74,7 @@ final class DeliveryBarrier {
     private void overdue(CompletableFuture<Void> round) {
         CompletableFuture<Void> following;
         synchronized (this) {
-            if (!round.equals(current)) {
+            if (round != current) {
                 return;
             }
             silent = true;

@@ -114,14 +114,15 @@ final class NameOffers {
     }
 
     private CompletableFuture<byte[]> taken(String name, long number) {
-        names.with(
-                        name,
-                        subscriber -> {
-                            Offer offer = find(name, number);
-                            names.remove(name, subscriber);
-                            return offer;
-                        })
-                .orElseThrow(() -> changed(name));
+        var unused =
+                names.with(
+                                name,
+                                subscriber -> {
+                                    Offer offer = find(name, number);
+                                    names.remove(name, subscriber);
+                                    return offer;
+                                })
+                        .orElseThrow(() -> changed(name));
         return peers.cluster.catalog().propagated().thenApply(known -> new byte[0]);
     }
 

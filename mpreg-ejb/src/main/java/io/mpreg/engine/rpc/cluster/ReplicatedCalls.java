@@ -52,7 +52,7 @@ final class ReplicatedCalls implements CallStore {
     private final Executor storing;
     private final CallKeeper keeper;
     private final Map<FrameType, RequestHandler> handlers;
-    private final Set<CompletableFuture<Fields>> open = ConcurrentHashMap.newKeySet();
+    private final Set<Question> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     ReplicatedCalls(Cluster cluster, QueueLeaders leaders, KeptCalls kept, ClientContext own) {
@@ -141,13 +141,13 @@ final class ReplicatedCalls implements CallStore {
 
     private CompletableFuture<Fields> ask(FrameType type, byte[] body, Duration patience) {
         Question question = new Question(type, body, patience);
-        open.add(question.answer);
+        open.add(question);
         Timers.Timer timer = host.platform().timers().schedule(patience, question::giveUp);
         var unused =
                 question.answer.whenComplete(
                         (answer, failure) -> {
                             timer.cancel();
-                            open.remove(question.answer);
+                            open.remove(question);
                         });
         question.run();
         return question.answer;
@@ -216,6 +216,6 @@ final class ReplicatedCalls implements CallStore {
     void close() {
         closed = true;
         keeper.close();
-        open.forEach(answer -> answer.completeExceptionally(OpenRequests.stopping()));
+        open.forEach(question -> question.answer.completeExceptionally(OpenRequests.stopping()));
     }
 }
