@@ -3,7 +3,7 @@ package io.mpreg.engine.consensus.raft;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The loggers of MicroRaft, which report every round of an election. Each is named, because on Open
@@ -25,8 +25,8 @@ final class LibraryLog {
 
     /** Held, because the logging system forgets the level of a logger that nobody refers to. */
     private static final List<Logger> LOGGERS =
-            Pattern.compile("\\s+")
-                    .splitAsStream(CLASSES)
+            CLASSES.lines()
+                    .flatMap(line -> Stream.of(line.split(" ")))
                     .map(name -> Logger.getLogger("io.microraft." + name))
                     .toList();
 
