@@ -1,5 +1,7 @@
 package io.mpreg.engine.admin.resource;
 
+import java.util.Map;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -54,9 +56,10 @@ final class DeadLetterTask {
                         ? new Row().with("reason", part)
                         : in.given().row("filter");
         RedriveSpec spec = spec(in.given(), Fields.of(filter));
-        if (action.equals("discard") && spec.reason().filter(String::isBlank).isPresent()) {
+        boolean onlyNulls = filter.isEmpty() && in.given().get("filter") instanceof Map<?, ?> sent && !sent.isEmpty();
+if (action.equals("discard") && (onlyNulls || spec.reason().filter(String::isBlank).isPresent())) {
             throw MpregRequestException.field(
-                    "filter", "its text is empty; leave it out to discard all dead letters");
+                    "filter", "it is empty; leave it out to discard all dead letters");
         }
         // An empty list of ids selects nothing, while an absent one selects all.
         boolean none = filter.containsKey("messageIds") && spec.messageIds().isEmpty();
