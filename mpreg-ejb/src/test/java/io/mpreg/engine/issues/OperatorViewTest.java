@@ -46,7 +46,7 @@ class OperatorViewTest extends RestFixture {
         kill("q", "no VAT");
         send(400, "POST /queues/q/dead-letters/discard {'filter':''}");
         send(400, "POST /queues/q/dead-letters/discard {'filter':{'reason':' '}}");
-send(400, "POST /queues/q/dead-letters/discard {'filter':{'cause':null}}");
+        send(400, "POST /queues/q/dead-letters/discard {'filter':{'cause':null}}");
         assertThat(get("/queues/q")).containsEntry("dead", 1L);
     }
 

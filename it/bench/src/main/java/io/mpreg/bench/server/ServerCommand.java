@@ -108,6 +108,7 @@ public final class ServerCommand {
             System.err.println("the earthquake desk: " + node.spec().http() + "/desk/");
         }
         System.err.println("the order desk: " + specs.get(0).http() + "/orders/");
+        System.err.println("the console: " + specs.get(0).http() + "/mpreg/");
         System.err.println("stop with: it/bench/server stop");
     }
 

@@ -1,7 +1,5 @@
 package io.mpreg.engine.admin.resource;
 
-import java.util.Map;
-
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -22,6 +20,7 @@ import io.mpreg.wire.Fields;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
@@ -56,8 +55,12 @@ final class DeadLetterTask {
                         ? new Row().with("reason", part)
                         : in.given().row("filter");
         RedriveSpec spec = spec(in.given(), Fields.of(filter));
-        boolean onlyNulls = filter.isEmpty() && in.given().get("filter") instanceof Map<?, ?> sent && !sent.isEmpty();
-if (action.equals("discard") && (onlyNulls || spec.reason().filter(String::isBlank).isPresent())) {
+        boolean onlyNulls =
+                filter.isEmpty()
+                        && in.given().get("filter") instanceof Map<?, ?> sent
+                        && !sent.isEmpty();
+        if (action.equals("discard")
+                && (onlyNulls || spec.reason().filter(String::isBlank).isPresent())) {
             throw MpregRequestException.field(
                     "filter", "it is empty; leave it out to discard all dead letters");
         }
