@@ -45,7 +45,7 @@ public final class ReplicatedQueueWorkload implements Workload {
             QueueWorkload.rounds(
                     lines,
                     subjects.contenders(),
-                    options.number("warm-up", quick ? 3 : 25),
+                    options.number("warm-up", quick ? 3 : 60),
                     options.number("seconds", quick ? 1 : 4),
                     options.number("rounds", 5));
             QueueWorkload.print(
