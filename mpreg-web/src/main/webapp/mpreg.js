@@ -46,7 +46,7 @@ let callHeaders;
  * @returns {T} the action's result
  */
 export function correlated(correlationId, action) {
-  return scoped(correlationId, undefined, action);
+  return scoped(correlationId, traceOf(callHeaders), action);
 }
 
 function scoped(correlationId, headers, action) {

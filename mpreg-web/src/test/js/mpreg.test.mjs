@@ -453,10 +453,10 @@ test("hands on the trace of a message, and asks the monitor", async () => {
   const trace = { traceparent: "00-1-2-01", tracestate: "a=1" };
   await new Promise((resolve) => {
     mpreg
-      .subscribe("a", () => resolve(mpreg.send("q", 1)), { subscription: "s" })
+      .subscribe("a", () => resolve(Promise.all([mpreg.send("q", 1), correlated("c", () => mpreg.send("q", 2))])), { subscription: "s" })
       .then(() => it.last().push({ op: "message", subscription: "s", topic: "a", messageId: "m", headers: { ...trace, k: "v" } }));
   });
-  assert.deepEqual(it.of("queue.send")[0].headers, trace);
+  assert.deepEqual(it.of("queue.send").map((sent) => sent.headers), [trace, trace]);
   assert.deepEqual((await mpreg.search({ topic: "a" })).events, [{ topic: "a" }]);
   await Promise.all([mpreg.pairs(), mpreg.active(), mpreg.alerts(), mpreg.members(), mpreg.requests()]);
   assert.deepEqual(it.ops().slice(-5), ["monitor.pairs", "monitor.active", "monitor.alerts", "monitor.members", "transport.requests"]);

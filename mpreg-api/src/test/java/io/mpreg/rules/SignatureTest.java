@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -11,11 +12,13 @@ import org.junit.jupiter.api.Test;
 /** Programs written against the released API still compile and link. */
 class SignatureTest {
 
-    private final List<String> released;
+    private final List<String> released = new ArrayList<>();
     private final Set<String> current;
 
     SignatureTest() throws Exception {
-        released = Files.readAllLines(Path.of("src/test/resources/mpreg-api-68b200c.sig"));
+        for (String file : List.of("mpreg-api-68b200c.sig", "mpreg-api-404d080-added.sig")) {
+            released.addAll(Files.readAllLines(Path.of("src/test/resources", file)));
+        }
         current = Signatures.of(Path.of("target/classes"));
     }
 

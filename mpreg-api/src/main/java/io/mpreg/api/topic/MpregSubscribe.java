@@ -28,7 +28,11 @@ public @interface MpregSubscribe {
     /** The group whose members share the messages; empty for none. */
     String group() default "";
 
-    /** The policy that applies when the method is slower than the publishers. */
+    /**
+     * The policy that applies when the method is slower than the publishers. {@code DROP_OLDEST}
+     * yields to the key {@code mpreg.pubsub.on-slow}, unless {@link
+     * SubscriptionOptions#fixedOnSlow} is set.
+     */
     SlowConsumerPolicy onSlow() default SlowConsumerPolicy.DROP_OLDEST;
 
     /**

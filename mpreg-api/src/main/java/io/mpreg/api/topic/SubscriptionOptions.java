@@ -29,6 +29,11 @@ public @interface SubscriptionOptions {
     boolean persistent() default false;
 
     /**
+     * Whether {@code DROP_OLDEST} holds even if {@code mpreg.pubsub.on-slow} names another policy.
+     */
+    boolean fixedOnSlow() default false;
+
+    /**
      * The strategy that picks a member of the group. {@code STICKY} needs {@link
      * MpregSubscribe#keyHeader}.
      */

@@ -273,7 +273,7 @@ public final class RemoteQueues implements QueueClient {
                 reply.texts("matchedPatterns"),
                 reply.choice("strategy", SendStrategy.class, strategy),
                 false,
-                Duration.ofNanos(Math.round(reply.number("routingMs") * 1e6)));
+                Duration.ofNanos(reply.whole("routingNs")));
     }
 
     private Request message(Request request, QueueMessage message) {

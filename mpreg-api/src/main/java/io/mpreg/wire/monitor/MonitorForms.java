@@ -103,9 +103,9 @@ public final class MonitorForms {
         object.put("count", pair.count());
         object.put("perSecond", pair.perSecond());
         object.put("errorRate", pair.errorRate());
-        object.put("p50Ms", pair.p50Ms());
-        object.put("p95Ms", pair.p95Ms());
-        object.put("p99Ms", pair.p99Ms());
+        object.put("p50Ms", Math.round(pair.p50Ms()));
+        object.put("p95Ms", Math.round(pair.p95Ms()));
+        object.put("p99Ms", Math.round(pair.p99Ms()));
         return object;
     }
 
@@ -148,7 +148,8 @@ public final class MonitorForms {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("op", request.op());
         object.put("startedAt", TIME.format(request.startedAt()));
-        object.put("durationMs", request.durationMs());
+        object.put("durationMs", Math.round(request.durationMs()));
+        object.put("durationNs", Math.round(request.durationMs() * NANOS_PER_MILLI));
         object.put("outcome", request.outcome());
         return object;
     }
@@ -157,7 +158,7 @@ public final class MonitorForms {
         return new RecentRequest(
                 object.text("op"),
                 object.instant("startedAt"),
-                object.number("durationMs"),
+                object.number("durationNs") / NANOS_PER_MILLI,
                 object.text("outcome"));
     }
 

@@ -52,6 +52,9 @@ public record CallScope(String correlationId, Headers headers) {
      * have their own.
      */
     public static Headers inherit(Headers cause, Headers effect) {
+        if (cause.values().isEmpty()) {
+            return effect;
+        }
         String state = cause.values().get(TraceContext.TRACE_STATE);
         Headers all =
                 state == null || effect.values().containsKey(Headers.TRACE_PARENT)

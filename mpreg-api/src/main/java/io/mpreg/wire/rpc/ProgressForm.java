@@ -105,7 +105,8 @@ public final class ProgressForm {
     /** Writes the usage of a command. */
     public static Map<String, Object> usage(CommandOutcome.Usage usage) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("cpuMs", usage.cpuMs());
+        object.put("cpuMs", (long) Math.ceil(usage.cpuMs()));
+        object.put("cpuNs", Math.round(usage.cpuMs() * 1e6));
         usage.allocatedBytes().ifPresent(bytes -> object.put("allocatedBytes", bytes));
         return object;
     }
@@ -118,7 +119,7 @@ public final class ProgressForm {
         Fields usage = object.object("usage");
         return Optional.of(
                 new CommandOutcome.Usage(
-                        usage.number("cpuMs"),
+                        usage.number("cpuNs") / 1e6,
                         usage.has("allocatedBytes")
                                 ? OptionalLong.of(usage.whole("allocatedBytes"))
                                 : OptionalLong.empty()));

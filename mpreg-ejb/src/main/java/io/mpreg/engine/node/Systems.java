@@ -192,6 +192,7 @@ final class Systems implements AutoCloseable {
             rpc.callFrom(
                     exchange::client, settings.router().topicRpc(), settings.router().maxHops());
             rpc.gauges(monitor::gauge);
+            monitor.gauge("queue.leftOut", queues::leftOut);
             rpc.keepRequestsIn(queues::client, queues::visit);
             rpc.keepResultsIn(
                     new CachedResults(

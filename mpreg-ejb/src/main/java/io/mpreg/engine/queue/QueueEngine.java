@@ -186,6 +186,11 @@ public final class QueueEngine implements AutoCloseable {
         return all;
     }
 
+    /** Returns the copies that topic-routed sends left out beyond the fan-out. */
+    public long leftOut() {
+        return topicSending.leftOut();
+    }
+
     /** Reports the deliveries at work in the queues that this node serves. */
     public void activities(Consumer<Activity> sink) {
         ActiveDeliveries.report(queues.all(), sink);

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ final class TopicSender {
     private final QueueEngine engine;
     private final QueueContext shared;
     private final QueueSelector choice;
+    private final LongAdder leftOut = new LongAdder();
 
     TopicSender(QueueEngine engine, QueueContext shared) {
         this.engine = engine;
@@ -123,6 +125,7 @@ final class TopicSender {
         }
         List<CandidateQueue> chosen = choice.of(candidates, routed.strategy, routed.topic);
         if (chosen.size() > shared.settings.maxFanOut()) {
+            leftOut.add(chosen.size() - (long) shared.settings.maxFanOut());
             chosen = chosen.subList(0, shared.settings.maxFanOut());
         }
         return copies(routed, chosen, Duration.ofNanos(shared.platform.clock().nanos() - began));
@@ -249,6 +252,10 @@ final class TopicSender {
                         later.completeExceptionally(failure);
                     }
                 });
+    }
+
+    long leftOut() {
+        return leftOut.sum();
     }
 
     static String unbound(String topic) {

@@ -32,6 +32,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.RejectedExecutionException;
 
 /** RPC, pub/sub and queues of a node, on virtual time and one thread. */
 final class CallNode {
@@ -40,7 +41,7 @@ final class CallNode {
 
     final VirtualTime time = new VirtualTime();
     final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    final Platform platform = new Platform(time, time, tasks::add, Thread::new);
+    final Platform platform = new Platform(time, time, this::onWorker, Thread::new);
     final UlidSource ulids = new UlidSource(time, new Random(1));
     final UnifiedRouter router = new UnifiedRouter(NODE);
     final NodeMonitor monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
@@ -50,6 +51,7 @@ final class CallNode {
     final RpcClient rpc;
     final TopicClient topics;
     final QueueClient queues;
+    boolean workersFull;
 
     /** Starts a node; {@code topicRpc} enables topic triggers. */
     CallNode(QueueStore store, boolean topicRpc) {
@@ -72,6 +74,13 @@ final class CallNode {
         rpc = engine.client(context);
         topics = exchange.client(context);
         queues = queueing.client(context);
+    }
+
+    private void onWorker(Runnable task) {
+        if (workersFull) {
+            throw new RejectedExecutionException();
+        }
+        tasks.add(task);
     }
 
     ClientContext context(String application) {

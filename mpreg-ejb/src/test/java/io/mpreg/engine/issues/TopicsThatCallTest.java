@@ -148,6 +148,19 @@ class TopicsThatCallTest {
     }
 
     @Test
+    void aFullPoolCostsNeitherAMessageNorASlot() {
+        node.rpc.register(TAXES.concurrency(1), half);
+        node.workersFull = true;
+        node.topics.publishAsync(order(2, Guarantee.FIRE_AND_FORGET));
+        node.publish(order(4, Guarantee.FIRE_AND_FORGET));
+        assertThat(calls).containsExactly(2L);
+        node.workersFull = false;
+        node.advance(Duration.ofSeconds(1));
+        node.publish(order(6, Guarantee.FIRE_AND_FORGET));
+        assertThat(calls).containsExactly(2L, 4L, 6L);
+    }
+
+    @Test
     void invalidTriggersAreRefusedByFieldName() {
         refused("topics", FunctionSpec.named("f").topics("orders..placed"));
         refused("publishTo", FunctionSpec.named("f").publishTo("a"));

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.wire.DurationText;
@@ -21,7 +22,12 @@ final class DeclaredSubscription {
     private DeclaredSubscription() {}
 
     static SubscriptionSpec of(MpregSubscribe subscribe, @Nullable SubscriptionOptions options) {
-        SubscriptionSpec spec = SubscriptionSpec.of(subscribe.value()).onSlow(subscribe.onSlow());
+        SubscriptionSpec spec = SubscriptionSpec.of(subscribe.value());
+        // Reflection cannot tell the default of a member from the same value written out.
+        if (subscribe.onSlow() != SlowConsumerPolicy.DROP_OLDEST
+                || (options != null && options.fixedOnSlow())) {
+            spec = spec.onSlow(subscribe.onSlow());
+        }
         if (!subscribe.keyHeader().isEmpty()) {
             spec = spec.keyHeader(subscribe.keyHeader());
         }

@@ -8,7 +8,6 @@ import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.OnTopic;
-import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.enterprise.inject.spi.EventContext;
@@ -61,7 +60,7 @@ record TopicObserver(
     TrackedRegistration<Subscription> tracked(
             RequestScope requests, CallsInFlight running, Callers callers) {
         return InjectedTopics.tracked(
-                SubscriptionSpec.of(annotation.value()).onSlow(SlowConsumerPolicy.DROP_OLDEST),
+                SubscriptionSpec.of(annotation.value()),
                 type,
                 message -> {
                     if (!running.enter()) {

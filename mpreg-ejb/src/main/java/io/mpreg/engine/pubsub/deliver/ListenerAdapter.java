@@ -87,7 +87,7 @@ public final class ListenerAdapter {
         CompletableFuture<StorageReport> report = new CompletableFuture<>();
         StorageOutcomes outcomes = shared.sequencer.isHeld() ? shared.outcomes() : null;
         if (outcomes != null) {
-            outcomes.expect(report);
+            outcomes.storing(this, report);
         }
         shared.sequencer.defer(
                 () -> {

@@ -8,6 +8,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.deliver.StorageReport.Place;
+import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -44,15 +44,20 @@ public final class StorageOutcomes {
 
     /**
      * The part of the outcomes that a duplicate needs. Queues deduplicate by themselves, so it
-     * covers only durable names.
+     * covers only durable names and storing listeners.
      */
     public static final class Names {
-        private static final Names NONE = new Names(List.of(), List.of());
+        private static final Names NONE = new Names(List.of(), List.of(), List.of());
 
         private final List<Destination> accepting;
         private final List<Subscriber> refusing;
+        private final List<ListenerWrite> listeners;
 
-        private Names(List<Destination> accepting, List<Subscriber> refusing) {
+        private Names(
+                List<Destination> accepting,
+                List<Subscriber> refusing,
+                List<ListenerWrite> listeners) {
+            this.listeners = List.copyOf(listeners);
             this.accepting = List.copyOf(accepting);
             this.refusing = List.copyOf(refusing);
         }
@@ -63,7 +68,15 @@ public final class StorageOutcomes {
         }
 
         public int size() {
-            return accepting.size() + refusing.size();
+            return accepting.size() + refusing.size() + listeners.size();
+        }
+    }
+
+    /** The write of a listener that stores messages itself. */
+    private record ListenerWrite(
+            ListenerAdapter listener, CompletableFuture<StorageReport> report) {
+        boolean isConfirmed() {
+            return report.isDone() && report.join().outcomes().isEmpty();
         }
     }
 
@@ -72,6 +85,7 @@ public final class StorageOutcomes {
     private final List<Subscriber> storedEarlier = new ArrayList<>(0);
     private List<CompletableFuture<StorageReport>> reports = List.of();
     private Predicate<String> excluded = queue -> false;
+    private List<ListenerWrite> listeners = List.of();
     private boolean duplicate;
 
     /** Sets the queues that get no copy, on any node. */
@@ -147,6 +161,13 @@ public final class StorageOutcomes {
         reports.add(report);
     }
 
+    /** Records the write of a storing listener; the future must not fail. */
+    void storing(ListenerAdapter listener, CompletableFuture<StorageReport> report) {
+        listeners = listeners.isEmpty() ? new ArrayList<>(1) : listeners;
+        listeners.add(new ListenerWrite(listener, report));
+        expect(report);
+    }
+
     /** Returns the outcomes for the publisher's node, once they are {@link #settled}. */
     public StorageReport report() {
         return new StorageReport(
@@ -181,24 +202,27 @@ public final class StorageOutcomes {
 
     /**
      * Marks the message as a duplicate and copies the outcomes of the names that accepted it
-     * earlier.
-     *
-     * @param again offers the message to a subscriber that refused it earlier
+     * earlier. Those that refused it, and listeners that have not confirmed it, get it again.
      */
-    public void repeat(Names earlier, Consumer<Subscriber> again) {
+    public void repeat(Names earlier, UnifiedMessage message) {
         duplicate = true;
         destinations.addAll(earlier.accepting);
-        earlier.refusing.forEach(again);
+        earlier.refusing.forEach(subscriber -> subscriber.accept(message));
+        for (ListenerWrite write : earlier.listeners) {
+            if (!write.isConfirmed()) {
+                write.listener.store(message);
+            }
+        }
     }
 
     /** Returns the outcomes of the durable names, once the message is dispatched. */
     public Names ofNames() {
-        if (destinations.isEmpty()) {
+        if (destinations.isEmpty() && listeners.isEmpty()) {
             return Names.NONE;
         }
         List<Destination> accepting = new ArrayList<>(destinations);
         accepting.removeIf(one -> one.place == Place.QUEUE || one.refusing != null);
-        return new Names(accepting, refusing());
+        return new Names(accepting, refusing(), listeners);
     }
 
     /** Returns a future that completes when every destination has stored or refused the message. */

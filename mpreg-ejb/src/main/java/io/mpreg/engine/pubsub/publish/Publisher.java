@@ -316,7 +316,7 @@ public final class Publisher {
                 return matched;
             }
             onDuplicate.run();
-            outcomes.repeat(first.names(), subscriber -> subscriber.accept(message));
+            outcomes.repeat(first.names(), message);
             deduplication.update(message.id(), outcomes.ofNames());
             return first.matched();
         } finally {

@@ -161,7 +161,8 @@ final class FunctionRun implements Runnable {
     }
 
     private @Nullable Object measure(FunctionContext context) throws Exception {
-        Supplier<Optional<CommandOutcome.Usage>> meter = provider.clock().threadUsage();
+        Supplier<Optional<CommandOutcome.Usage>> meter =
+                context.wantsUsage() ? provider.clock().threadUsage() : Optional::empty;
         measured = context;
         startedAt = provider.clock().nanos();
         try {

@@ -34,6 +34,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +50,13 @@ import org.jspecify.annotations.Nullable;
 final class TopicTrigger implements StoringListener {
 
     private static final String COMMAND = "call";
+    private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
     private static final int MAX_PAUSE_S = 60;
+
+    /**
+     * The memory for retries of messages whose publishers were refused, and so will repeat them.
+     */
+    private static final long MAX_RETRY_BYTES = 16 << 20;
 
     /** Errors that a retry cannot resolve. */
     private static final Set<ErrorCode> PERMANENT =
@@ -69,6 +77,7 @@ final class TopicTrigger implements StoringListener {
     private final FunctionFailureLog lost;
     private final CircleGuard circles;
     private final boolean prompt;
+    private final AtomicLong retryBytes = new AtomicLong();
 
     /** The context of the latest publisher, because compiling permissions is costly. */
     private volatile @Nullable ClientContext lastCaller;
@@ -188,7 +197,7 @@ final class TopicTrigger implements StoringListener {
         CompletableFuture<RpcResult> result;
         try {
             result = triggers.requests().accept(request(message), caller(message)).result();
-        } catch (MpregException e) {
+        } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }
         result.whenComplete(
@@ -212,7 +221,22 @@ final class TopicTrigger implements StoringListener {
             }
         }
         host.requestMemory().release(MessageWeight.of(next));
-        host.platform().workers().execute(() -> call(next));
+        onWorker(() -> call(next));
+    }
+
+    /* A full pool must cost neither the message nor its slot. */
+    private void onWorker(Runnable task) {
+        try {
+            host.platform().workers().execute(task);
+        } catch (RejectedExecutionException busy) {
+            if (!isClosed()) {
+                host.platform().timers().schedule(BUSY_PAUSE, () -> onWorker(task));
+            }
+        }
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
     }
 
     private void publish(UnifiedMessage message, RpcResult result) {
@@ -257,13 +281,15 @@ final class TopicTrigger implements StoringListener {
                             MpregException why = OpenRequest.failure(failure);
                             if (PERMANENT.contains(why.code())
                                     || (why.code() == ErrorCode.LIMIT_REACHED
-                                            && message.headers()
-                                                    .values()
-                                                    .containsKey(Headers.CHAIN))) {
+                                            && isFromFunction(message))) {
                                 return "";
                             }
                             throw why;
                         });
+    }
+
+    private static boolean isFromFunction(UnifiedMessage message) {
+        return message.headers().values().containsKey(Headers.CHAIN);
     }
 
     private CompletionStage<String> submit(UnifiedMessage message, int tries) {
@@ -298,20 +324,21 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void submitFailed(UnifiedMessage message, int tries, MpregException failure) {
-        boolean over;
-        synchronized (this) {
-            over = closed;
-        }
-        if (over || PERMANENT.contains(failure.code())) {
+        int weight = isFromFunction(message) ? 0 : MessageWeight.of(message);
+        if (isClosed()
+                || PERMANENT.contains(failure.code())
+                || (weight > 0 && retryBytes.get() > MAX_RETRY_BYTES)) {
             lost(message, failure);
             return;
         }
+        retryBytes.addAndGet(weight);
+        Runnable retry =
+                () -> {
+                    retryBytes.addAndGet(-weight);
+                    var unused = submit(message, tries + 1);
+                };
         long pause = Math.min(MAX_PAUSE_S, 1L << Math.min(tries, 10));
-        host.platform()
-                .timers()
-                .schedule(
-                        Duration.ofSeconds(pause),
-                        () -> host.platform().workers().execute(() -> submit(message, tries + 1)));
+        host.platform().timers().schedule(Duration.ofSeconds(pause), () -> onWorker(retry));
     }
 
     /** Derives the request id from the message id, so that a redelivery causes no second call. */

@@ -138,13 +138,20 @@ public final class RouteOperations {
                 "priorities", policy.priorities().stream().sorted().toList(),
                 "preferLocal", policy.preferLocal(),
                 "maxHops", policy.maxHops().isPresent() ? policy.maxHops().getAsInt() : null,
-                "maxLatencyMs",
-                        policy.maxLatency().map(ms -> ms.toNanos() / NANOS_PER_MILLI).orElse(null),
+                "maxLatencyMs", policy.maxLatency().map(RouteOperations::millis).orElse(null),
                 "maxCost", orNull(policy.maxCost()),
                 "minReliability", orNull(policy.minReliability()),
                 "order", policy.order(),
                 "source", info.source(),
                 "applied", info.applied());
+    }
+
+    /* A limit has a fraction only if it was given one. */
+    private static Number millis(Duration time) {
+        if (time.equals(Duration.ofMillis(time.toMillis()))) {
+            return time.toMillis();
+        }
+        return time.toNanos() / NANOS_PER_MILLI;
     }
 
     private static @Nullable Double orNull(OptionalDouble number) {

@@ -109,7 +109,7 @@ public final class PendingReply implements Outgoing {
     void refuse(MpregException refusal) {
         if (REPLY.compareAndSet(this, null, refusal)) {
             size = size(refusal);
-            session.requests().note(op, 0, refusal.code());
+            session.requests().refused(op, refusal.code());
             session.refused(this);
         }
     }

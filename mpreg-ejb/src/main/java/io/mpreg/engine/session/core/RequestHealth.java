@@ -62,22 +62,33 @@ public final class RequestHealth {
             all.completed(failure == null, now - started, now);
             return;
         }
-        recordWithoutBreaker(failure == null || !LinkHealth.isFault(failure), now - started);
+        recordWithoutBreaker(failure == null || !LinkHealth.isFault(failure), now - started, now);
         if (affectsBreaker) {
             own.breaker().ignored();
         }
     }
 
-    /** Records a request in the history only. The failure is null on success. */
-    public void note(String op, long nanos, @Nullable ErrorCode failure) {
+    /** Records a request that was never started, in the history only. */
+    void refused(String op, ErrorCode failure) {
         long now = clock.nanos();
-        history.add(op, 1, now - nanos, now, failure);
+        history.add(op, 1, now, now, failure);
     }
 
-    /** Records an outcome that says nothing about the node, such as an invocation at the client. */
-    public void recordWithoutBreaker(boolean good, long nanos) {
+    /**
+     * Records an invocation at the client. A timeout counts against its health; an error reply does
+     * not.
+     */
+    public void invoked(long nanos, @Nullable ErrorCode failure) {
+        long now = clock.nanos();
+        history.add("rpc.invoke", 1, now - nanos, now, failure);
+        boolean answered = failure == null || failure == ErrorCode.EXECUTION_FAILED;
+        if (answered || failure == ErrorCode.CALL_TIMED_OUT) {
+            recordWithoutBreaker(answered, nanos, now);
+        }
+    }
+
+    private void recordWithoutBreaker(boolean good, long nanos, long now) {
         if (judged) {
-            long now = clock.nanos();
             own.recordWithoutBreaker(good, nanos, now);
             all.recordWithoutBreaker(good, nanos, now);
         }

@@ -331,7 +331,9 @@ public final class QueueOperations {
                             "strategy",
                             receipt.strategy(),
                             "routingMs",
-                            receipt.routingTime().toNanos() / 1e6
+                            receipt.routingTime().toMillis(),
+                            "routingNs",
+                            receipt.routingTime().toNanos()
                         });
     }
 

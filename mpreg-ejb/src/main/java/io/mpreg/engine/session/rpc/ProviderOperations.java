@@ -209,13 +209,9 @@ public final class ProviderOperations {
         }
     }
 
-    /*
-     * An unanswered invocation counts against the client's health; an error reply does not.
-     */
     private void recordHealth(CorrelationTracker.Ended<Long> ended) {
         session.requests()
-                .note(
-                        "rpc.invoke",
+                .invoked(
                         ended.latencyNanos(),
                         switch (ended.outcome()) {
                             case ANSWERED -> null;
@@ -224,10 +220,6 @@ public final class ProviderOperations {
                             case LOST -> ErrorCode.PROVIDER_UNREACHABLE;
                             case EXPIRED -> ErrorCode.CALL_TIMED_OUT;
                         });
-        boolean good = ended.outcome() == Outcome.ANSWERED || ended.outcome() == Outcome.FAILED;
-        if (good || ended.outcome() == Outcome.EXPIRED) {
-            session.requests().recordWithoutBreaker(good, ended.latencyNanos());
-        }
     }
 
     /** Ends an invocation and returns whether it was still running. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
@@ -13,6 +14,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.TopicClient;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -148,6 +150,42 @@ class CallsAndTopicsTest extends ClusterFixture {
             assertThatThrownBy(() -> nodes.await(nodes.client(node).topics().publishAsync(order)))
                     .hasCauseInstanceOf(MpregLimitException.class);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "d"})
+    void theRepetitionOfARefusedMessageIsNotConfirmedAsADuplicate(String node) {
+        keys.put("mpreg.rpc.durable-calls", "1");
+        nodes.start("d");
+        hold("d", TRIGGERED);
+        TopicClient topics = nodes.client(node).topics();
+        Publication first =
+                Publication.on("in").guarantee(Guarantee.EXACTLY_ONCE).messageId(new Ulid(1, 1));
+        for (int i = 0; i < 3; i++) {
+            assertThat(nodes.await(topics.publishAsync(first)).duplicate()).isEqualTo(i > 0);
+            assertThatThrownBy(
+                            () -> nodes.await(topics.publishAsync(first.messageId(new Ulid(1, 2)))))
+                    .hasCauseInstanceOf(MpregLimitException.class);
+        }
+    }
+
+    @Test
+    void refusedMessagesDoNotPileUp() {
+        keys.put("mpreg.rpc.durable-calls", "1");
+        nodes.start("d");
+        hold("d", TRIGGERED);
+        Publication large =
+                Publication.on("in")
+                        .payload("x".repeat(900_000))
+                        .guarantee(Guarantee.AT_LEAST_ONCE);
+        for (int i = 0; i < 25; i++) {
+            nodes.client("d").topics().publishAsync(large);
+        }
+        pass(20);
+        assertThat(
+                        ((Number) nodes.client("d").monitor().metrics().get("rpc.triggers.lost"))
+                                .intValue())
+                .isBetween(1, 23);
     }
 
     @Test
