@@ -31,6 +31,7 @@ public final class ReplicaLog {
     private static final long CACHE_BYTES = 2 << 20;
     private static final int PART_BYTES = 512 << 10;
     private static final int ENTRY_HEAP_BYTES = 96;
+    private static final int READ_TOGETHER = 32;
 
     private final ReplicaDisk disk;
     private final ReplicaIdentity identity;
@@ -237,18 +238,52 @@ public final class ReplicaLog {
 
     /** Reads attachments; an element is null if its attachment is gone. */
     public @Nullable Attachment[] read(long[] refs) {
-        @Nullable Attachment[] found = new @Nullable Attachment[refs.length];
-        long[] positions = new long[refs.length];
-        Arrays.setAll(positions, i -> attachments.position(refs[i]));
-        if (refs.length > 1) {
-            disk.readTogether(positions, (i, record) -> found[i] = RecordHead.attachment(record));
-        }
+        @Nullable Attachment[] found = readNeighbours(refs);
         for (int i = 0; i < refs.length; i++) {
-            if (found[i] == null && positions[i] != 0) {
-                found[i] = disk.read(positions[i]).map(RecordHead::attachment).orElse(null);
+            if (found[i] == null) {
+                found[i] = readAlone(refs[i]);
             }
         }
         return found;
+    }
+
+    /** Reads the first attachments, until they have a size or one is gone. */
+    public List<Attachment> readFirst(long[] refs, long limit) {
+        List<Attachment> found = new ArrayList<>();
+        long bytes = 0;
+        for (int from = 0; from < refs.length; from += READ_TOGETHER) {
+            for (Attachment near :
+                    readNeighbours(
+                            Arrays.copyOfRange(
+                                    refs, from, Math.min(refs.length, from + READ_TOGETHER)))) {
+                Attachment one = near != null ? near : readAlone(refs[found.size()]);
+                if (one == null) {
+                    return found;
+                }
+                found.add(one);
+                bytes += one.size();
+                if (bytes >= limit) {
+                    return found;
+                }
+            }
+        }
+        return found;
+    }
+
+    /* The disk leaves out large and isolated records. */
+    private @Nullable Attachment[] readNeighbours(long[] refs) {
+        @Nullable Attachment[] found = new @Nullable Attachment[refs.length];
+        if (refs.length > 1) {
+            long[] positions = new long[refs.length];
+            Arrays.setAll(positions, i -> attachments.position(refs[i]));
+            disk.readTogether(positions, (i, record) -> found[i] = RecordHead.attachment(record));
+        }
+        return found;
+    }
+
+    private @Nullable Attachment readAlone(long ref) {
+        long position = attachments.position(ref);
+        return position == 0 ? null : disk.read(position).map(RecordHead::attachment).orElse(null);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.log.BaseLogEntry;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
@@ -31,6 +32,9 @@ final class RaftLinks implements Transport {
     /** Smaller differences between clocks are not corrected. */
     private static final long CLOCK_TOLERANCE_MS = 2_000;
 
+    /** The time for which a stopping replica campaigns after a candidate with an older log. */
+    private static final long NEEDED_MS = 1_000;
+
     private final ReplicaHost host;
     private final ReplicaLog log;
     private final RaftClock clock;
@@ -41,6 +45,7 @@ final class RaftLinks implements Transport {
     private BinaryWriter buffer = new BinaryWriter();
     private long echo;
     private int clockTerm;
+    private long neededUntil;
     boolean stopping;
 
     /** Creates links that let the replica start no election before {@code campaignsFrom}. */
@@ -67,11 +72,24 @@ final class RaftLinks implements Transport {
         if (echo != 0) {
             followClock(frame);
         }
+        if (message instanceof PreVoteRequest candidate
+                && !frame.stopping()
+                && isBehind(candidate)) {
+            // Perhaps only this replica can win, so it must try even while its node is suspended.
+            neededUntil = clock.millis() + NEEDED_MS;
+        }
         try {
             node.get().handle(message);
         } finally {
             echo = 0;
         }
+    }
+
+    private boolean isBehind(PreVoteRequest candidate) {
+        BaseLogEntry last = node.get().state().log().lastLogOrSnapshotEntry();
+        return candidate.getLastLogTerm() == last.getTerm()
+                ? candidate.getLastLogIndex() < last.getIndex()
+                : candidate.getLastLogTerm() < last.getTerm();
     }
 
     /* A delayed frame shows an earlier time, so within a term only a later one counts. */
@@ -143,7 +161,8 @@ final class RaftLinks implements Transport {
         }
         return message instanceof InstallSnapshotRequest request
                 ? !request.isSenderLeader()
-                : message instanceof PreVoteRequest && (stopping || now < campaignsFrom);
+                : message instanceof PreVoteRequest
+                        && ((stopping && now >= neededUntil) || now < campaignsFrom);
     }
 
     /** Frees the buffer, which has the size of the largest frame. */

@@ -25,6 +25,9 @@ public final class RaftReplica {
     private static final int FRAME_OVERHEAD = 256;
     private static final int MAX_DOUBLINGS = 6;
 
+    /** The length of a run after which earlier failures no longer lengthen the pause. */
+    private static final Duration RECOVERED = Duration.ofMinutes(1);
+
     private final ReplicaHost host;
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
@@ -33,6 +36,8 @@ public final class RaftReplica {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private @Nullable RaftRun run;
     private int failures;
+    private long startedAt;
+    private boolean leaving;
 
     public RaftReplica(ReplicaHost host, ReplicaLog log, ReplicatedMachine machine) {
         this.host = host;
@@ -59,8 +64,12 @@ public final class RaftReplica {
     }
 
     private void restart() {
+        startedAt = host.platform().clock().nanos();
         try {
             run = new RaftRun(host, log, machine, thread, this::failed);
+            if (leaving) {
+                var unused = run.leave();
+            }
             run.start();
         } catch (RuntimeException e) {
             failed(e);
@@ -69,6 +78,9 @@ public final class RaftReplica {
 
     private void failed(Throwable cause) {
         run = null;
+        if (host.platform().clock().nanos() - startedAt > RECOVERED.toNanos()) {
+            failures = 0;
+        }
         Duration pause = Duration.ofSeconds(1L << Math.min(failures++, MAX_DOUBLINGS));
         LOG.log(
                 Logger.Level.ERROR,
@@ -130,13 +142,22 @@ public final class RaftReplica {
     public CompletableFuture<Void> leave() {
         return CompletableFuture.completedFuture(true)
                 .thenComposeAsync(
-                        any -> run == null ? CompletableFuture.completedFuture(null) : run.leave(),
+                        any -> {
+                            leaving = true;
+                            return run == null
+                                    ? CompletableFuture.completedFuture(null)
+                                    : run.leave();
+                        },
                         thread);
     }
 
     /** Undoes {@link #leave}. */
     public void stay() {
-        thread.execute(() -> Optional.ofNullable(run).ifPresent(RaftRun::stay));
+        thread.execute(
+                () -> {
+                    leaving = false;
+                    Optional.ofNullable(run).ifPresent(RaftRun::stay);
+                });
     }
 
     /** Stops the replica, and deletes its data if it is {@code removed} from its group. */

@@ -208,7 +208,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         // The jitter keeps two followers from campaigning at once.
         schedule(this::tick, TICK_MS + (long) random.nextInt(TICK_MS), TimeUnit.MILLISECONDS);
         if (leading != null && links.stopping) {
-            // The replica has won an election that began before the stop.
+            // The replica has won an election that began before the stop, or that needed its log.
             leading.handOver(any -> true);
         }
         if (leading != null) {

@@ -10,7 +10,6 @@ import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.wire.bin.BinaryReader;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotFetch {
     private static final int MAX_REFS = 2048;
     private static final int REPLY_BYTES = 1 << 20;
-    private static final int READ_TOGETHER = 32;
-    private static final int SMALL_BYTES = 8 << 10;
 
     private final Cluster cluster;
     private final ReplicaLog log;
@@ -140,30 +137,8 @@ final class SnapshotFetch {
                         .mapToLong(Long::longValue)
                         .toArray();
         return ReplicaCodec.write(
-                out -> ReplicaCodec.putList(out, read(log, refs), Attachment::write));
-    }
-
-    private static List<Attachment> read(ReplicaLog log, long[] refs) {
-        List<Attachment> found = new ArrayList<>();
-        long bytes = 0;
-        while (found.size() < refs.length && bytes < REPLY_BYTES) {
-            int count =
-                    bytes < (long) found.size() * SMALL_BYTES
-                            ? Math.min(found.size(), READ_TOGETHER)
-                            : 1;
-            for (Attachment one :
-                    log.read(
-                            Arrays.copyOfRange(
-                                    refs,
-                                    found.size(),
-                                    Math.min(refs.length, found.size() + count)))) {
-                if (one == null) {
-                    return found;
-                }
-                found.add(one);
-                bytes += one.size();
-            }
-        }
-        return found;
+                out ->
+                        ReplicaCodec.putList(
+                                out, log.readFirst(refs, REPLY_BYTES), Attachment::write));
     }
 }

@@ -27,14 +27,14 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /** Simulated nodes whose replicas survive a restart, and the errors in their log. */
-final class ReplicaLab implements AutoCloseable {
-    static final String QUEUE = "orders";
+public final class ReplicaLab implements AutoCloseable {
+    public static final String QUEUE = "orders";
 
-    final SimulatedNodes nodes;
-    final Random random;
-    final Map<String, HeapDisk> disks = new HashMap<>();
-    final Map<String, MpregClient> running = new TreeMap<>();
-    final List<String> errors = new CopyOnWriteArrayList<>();
+    public final SimulatedNodes nodes;
+    public final Random random;
+    public final Map<String, HeapDisk> disks = new HashMap<>();
+    public final Map<String, MpregClient> running = new TreeMap<>();
+    public final List<String> errors = new CopyOnWriteArrayList<>();
 
     private final List<Logger> logs =
             List.of(Logger.getLogger("io.mpreg"), Logger.getLogger("io.microraft"));
@@ -55,7 +55,7 @@ final class ReplicaLab implements AutoCloseable {
             };
 
     /** Creates a lab whose replicas take a snapshot after every 16 KiB. */
-    ReplicaLab(long seed, Map<String, String> keys) {
+    public ReplicaLab(long seed, Map<String, String> keys) {
         random = new Random(new SplittableRandom(seed).nextLong());
         nodes =
                 configured(seed, Path.of("unused"), keys)
@@ -78,7 +78,7 @@ final class ReplicaLab implements AutoCloseable {
                 });
     }
 
-    ReplicaLab start(String... ids) {
+    public ReplicaLab start(String... ids) {
         for (String id : ids) {
             start(id, Duration.ZERO);
         }
@@ -86,32 +86,32 @@ final class ReplicaLab implements AutoCloseable {
         return this;
     }
 
-    void start(String id, Duration clockOffset) {
+    public void start(String id, Duration clockOffset) {
         nodes.start(nodes.network().group(id).clockOffset(clockOffset));
         running.put(id, nodes.client(id));
     }
 
     /** Cuts a node's power: its disk keeps only a part of the writes that were not flushed. */
-    void kill(String id) {
+    public void kill(String id) {
         running.remove(id);
         disks.put(id, disks.get(id).afterCrash(random));
         nodes.kill(id);
     }
 
-    void stop(String id) {
+    public void stop(String id) {
         running.remove(id);
         nodes.stop(id);
     }
 
-    QueueClient queues(String id) {
+    public QueueClient queues(String id) {
         return running.get(id).queues();
     }
 
-    ReplicaClient replicas() {
+    public ReplicaClient replicas() {
         return running.values().iterator().next().replicas();
     }
 
-    ReplicaGroup group() {
+    public ReplicaGroup group() {
         return replicas().groups().stream()
                 .filter(group -> group.queues().contains(QUEUE))
                 .findAny()
@@ -119,17 +119,17 @@ final class ReplicaLab implements AutoCloseable {
     }
 
     /** Waits for a running leader of {@link #QUEUE}. */
-    String leader() {
+    public String leader() {
         until("a leader", 30, () -> group().leader().filter(running::containsKey).isPresent());
         return group().leader().orElseThrow();
     }
 
-    String follower() {
+    public String follower() {
         String leader = leader();
         return group().nodes().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
     }
 
-    void awaitHealth() {
+    public void awaitHealth() {
         advance(1_000);
         until(
                 "healthy groups",
@@ -139,7 +139,7 @@ final class ReplicaLab implements AutoCloseable {
                                 && replicas().groups().stream().allMatch(ReplicaGroup::isHealthy));
     }
 
-    void until(String what, int seconds, BooleanSupplier condition) {
+    public void until(String what, int seconds, BooleanSupplier condition) {
         for (int millis = 0; !condition.getAsBoolean(); millis += 50) {
             if (millis >= seconds * 1_000) {
                 throw new AssertionError(
@@ -154,7 +154,7 @@ final class ReplicaLab implements AutoCloseable {
         }
     }
 
-    void advance(long millis) {
+    public void advance(long millis) {
         nodes.advance(Duration.ofMillis(millis));
     }
 

@@ -1,0 +1,76 @@
+package io.mpreg.engine.queue.replica;
+
+import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.consensus.log.LogRecovery;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The stored form of replicas. The sample has the records of a founder and of a later member, as
+ * node, type, header and body. It is released data: never write it anew.
+ */
+class ReplicaFormatTest {
+    private static HeapDisk sample(String node) throws IOException {
+        HeapDisk disk = new HeapDisk(16 << 10);
+        HexFormat hex = HexFormat.of();
+        try (InputStream in =
+                ReplicaFormatTest.class.getResourceAsStream("/cluster/replicas-version-1.csv")) {
+            new String(in.readAllBytes(), StandardCharsets.US_ASCII)
+                    .lines()
+                    .map(line -> line.split(",", -1))
+                    .filter(fields -> fields[0].equals(node))
+                    .forEach(
+                            fields ->
+                                    disk.append(
+                                            Integer.parseInt(fields[1]),
+                                            hex.parseHex(fields[2]),
+                                            hex.parseHex(fields[3])));
+        }
+        return disk;
+    }
+
+    @Test
+    void replicasOfTheFirstVersionOpen() throws IOException {
+        try (ReplicaLab lab = new ReplicaLab(1, Map.of())) {
+            lab.disks.putAll(Map.of("a", sample("a"), "d", sample("d")));
+            QueueClient queues = lab.queues(lab.start("a", "d").leader());
+            assertThat(lab.group().nodes()).containsExactlyInAnyOrder("a", "b", "d");
+            assertThat(queues.info(QUEUE).orElseThrow().paused()).isTrue();
+            assertThat(queues.deadLetters(QUEUE, 10)).hasSize(2);
+            for (String key : List.of("snapshot", "log")) {
+                QueueMessage again =
+                        QueueMessage.of("again").guarantee(Guarantee.EXACTLY_ONCE).dedupeId(key);
+                assertThat(lab.nodes.await(queues.sendAsync(QUEUE, again)).duplicate()).isTrue();
+            }
+            List<String> bodies = new ArrayList<>();
+            queues.resume(QUEUE);
+            queues.<String>consume(
+                    ConsumerSpec.of(QUEUE), String.class, one -> bodies.add(one.body()));
+            lab.advance(500);
+            assertThat(bodies).containsExactly("snapshot", "log");
+        }
+    }
+
+    @Test
+    void aLaterVersionIsRefusedAndLeftAlone() throws IOException {
+        HeapDisk disk = sample("a");
+        disk.append(1, new byte[] {2}, new byte[0]);
+        long before = disk.liveBytes();
+        assertThatThrownBy(() -> LogRecovery.open(disk)).hasMessageContaining("record version 2");
+        assertThat(disk.liveBytes()).isEqualTo(before);
+    }
+}
