@@ -67,6 +67,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         this::sessionClient);
         SystemMetrics.register(systems, sessions);
         systems.cluster().ifPresent(sessions::join);
+        systems.queues().joining().ifPresent(systems.exchange()::awaitBindingsAt);
         systems.queries().findRequestsIn(sessions::requests);
         systems.federation().ifPresent(links -> links.receiveIn(sessions.gathering(Runnable::run)));
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
@@ -228,6 +229,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                 .filter(cluster -> cluster.members().size() > 1)
                 .ifPresent(
                         cluster -> {
+                            systems.queues().announceLeaving();
                             cluster.await(sessions.drain());
                             handOver();
                         });
@@ -245,6 +247,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     private void handOver() {
+        systems.queues().announceLeaving();
         systems.cache().leave();
         systems.queries().announce(true);
         systems.replicas().leave();

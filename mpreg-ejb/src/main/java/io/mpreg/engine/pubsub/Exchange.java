@@ -7,6 +7,7 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.JoinGate;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -167,6 +168,14 @@ public final class Exchange implements AutoCloseable {
         if (joined != null) {
             joined.receiveIn(context);
         }
+    }
+
+    /**
+     * Makes guaranteed publications wait for the other nodes' bindings. Call it before there are
+     * clients.
+     */
+    public void awaitBindingsAt(JoinGate gate) {
+        guaranteed.awaitBindingsAt(gate);
     }
 
     /** Extends pub/sub to other clusters. Call it once, before there are clients. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -24,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,6 +208,26 @@ public final class DeferredSends {
         }
         LiveQueue queue = engine.find(name);
         return queue != null && queue.pin() ? queue : null;
+    }
+
+    /**
+     * Throws if a message is for a replicated queue without a leader; after an election's time if
+     * {@code waits} is set.
+     */
+    public void checkMajority(Reservation send, boolean waits) {
+        ClusterQueues cluster = engine.cluster();
+        if (cluster != null) {
+            cluster.sends.parking().checkMajority(send.name, waits);
+        }
+    }
+
+    /**
+     * Returns those of some sent messages that their queue's replicas have not confirmed, each with
+     * its queue.
+     */
+    public Map<Ulid, String> awaitingReplicas(Supplier<Set<Ulid>> ids) {
+        ClusterQueues cluster = engine.cluster();
+        return cluster == null ? Map.of() : cluster.sends.parking().awaitingReplicas(ids);
     }
 
     /** Reserves room after a restart, even beyond the limits. */

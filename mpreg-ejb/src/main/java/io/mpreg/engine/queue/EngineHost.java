@@ -58,4 +58,9 @@ record EngineHost(QueueEngine engine, OwnQueues queues) implements QueueHost {
     public void dropForwardingAddress(String name) {
         queues.dropForwardingAddress(name);
     }
+
+    @Override
+    public void keepForwardingAddress(StoredQueue definition, String node) {
+        queues.keepForwardingAddress(definition, node);
+    }
 }

@@ -30,8 +30,8 @@ final class OwnQueues {
     private final Map<String, LiveQueue> queues = new ConcurrentHashMap<>();
 
     /**
-     * The stored definitions of the queues that were handed over, by which a restarted node knows
-     * them before it has joined.
+     * The stored definitions of queues on other nodes, by which a restarted node knows them before
+     * it has joined.
      */
     private final Map<String, StoredQueue> forwarding = new ConcurrentHashMap<>();
 
@@ -152,6 +152,20 @@ final class OwnQueues {
 
     Collection<StoredQueue> forwardingAddresses() {
         return forwarding.values();
+    }
+
+    synchronized void keepForwardingAddress(StoredQueue definition, String node) {
+        checkOpen();
+        if (!queues.containsKey(definition.name())) {
+            StoredQueue before = forwarding.get(definition.name());
+            StoredQueue address =
+                    definition.placed(
+                            before == null ? ++numbers : before.number(),
+                            definition.created(),
+                            node);
+            shared.store.save(address);
+            forwarding.put(address.name(), address);
+        }
     }
 
     synchronized void dropForwardingAddress(String name) {

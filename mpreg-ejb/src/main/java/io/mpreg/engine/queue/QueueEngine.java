@@ -13,6 +13,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.JoinGate;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -224,6 +225,7 @@ public final class QueueEngine implements AutoCloseable {
             }
         } finally {
             queues.close();
+            joining().ifPresent(JoinGate::abandon);
         }
     }
 
@@ -318,10 +320,22 @@ public final class QueueEngine implements AutoCloseable {
         }
     }
 
+    /** Tells the other members not to hand their queues to this node, which is about to stop. */
+    public void announceLeaving() {
+        if (cluster != null) {
+            cluster.directory.hosts().leaving(true);
+        }
+    }
+
+    /** Returns the gate of the messages that need other nodes' bindings, if there is a cluster. */
+    public Optional<JoinGate> joining() {
+        return Optional.ofNullable(cluster).map(members -> members.joining);
+    }
+
     /** Takes the queues of other members again after {@link #handOver}. */
     public void stay() {
         if (cluster != null) {
-            cluster.directory.hosts().leaving(false);
+            cluster.stay();
         }
     }
 

@@ -67,7 +67,13 @@ final class TopicSender {
             MessageContent content,
             Ulid id,
             CopySender sender) {
-        return attempt(new Routed(topic, strategy, content, id, sender, false), 0);
+        Routed routed = new Routed(topic, strategy, content, id, sender, false);
+        ClusterQueues cluster = engine.cluster();
+        if (cluster == null || cluster.joining.isOpen()) {
+            return attempt(routed, 0);
+        }
+        cluster.joining.checkRoom();
+        return cluster.joining.pass(content.size(), () -> attempt(routed, 0));
     }
 
     /** Returns the names of the queues that a send would reach, and sends nothing. */
@@ -91,9 +97,14 @@ final class TopicSender {
     }
 
     /**
-     * Waits for the bindings of the other nodes, if they have not arrived and none here matches.
+     * Waits for the bindings of the other nodes: after the start, and after a later join if none
+     * matches.
      */
     void awaitBindings(String topic) {
+        ClusterQueues cluster = engine.cluster();
+        if (cluster != null && !cluster.joining.isOpen()) {
+            cluster.context.await(cluster.joining.opened());
+        }
         if (unsettled() != null && candidates(TopicName.of(topic)).isEmpty()) {
             engine.awaitDirectory();
         }

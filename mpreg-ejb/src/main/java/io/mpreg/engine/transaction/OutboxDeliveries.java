@@ -15,10 +15,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 
 /**
  * Delivers operations that have committed elsewhere, once each. The ids of the first phase are
@@ -64,6 +66,7 @@ final class OutboxDeliveries {
                         admitted.stream()
                                 .filter(one -> !refusals.byId.containsKey(one.operation().id()))
                                 .count());
+                holdUnreplicated(batch.values(), refusals);
             } finally {
                 admitted.forEach(AdmittedOperation::release);
                 unclaim(batch.keySet());
@@ -92,9 +95,53 @@ final class OutboxDeliveries {
                                 admitted.add(
                                         stored
                                                 ? runner.resume(sender, one)
-                                                : runner.admit(sender, one)));
+                                                : admitNew(sender, one)));
             }
         }
+    }
+
+    /* The relay tries again by itself, and its other destinations must not wait for an election. */
+    private AdmittedOperation admitNew(Caller sender, DeferredOperation operation) {
+        AdmittedOperation admitted = runner.admit(sender, operation);
+        try {
+            admitted.sends().forEach(send -> store.checkMajority(send, false));
+        } catch (MpregException e) {
+            admitted.release();
+            throw e;
+        }
+        return admitted;
+    }
+
+    /* A row stays in its outbox until a majority has its message. Its return is a duplicate. */
+    private void holdUnreplicated(Collection<DeferredOperation> operations, Refusals refusals) {
+        Map<Ulid, String> queues =
+                store.awaitingReplicas(
+                        () ->
+                                operations.stream()
+                                        .flatMap(one -> messageId(one).stream())
+                                        .collect(Collectors.toSet()));
+        for (DeferredOperation one : operations) {
+            String queue = messageId(one).map(queues::get).orElse(null);
+            if (queue != null && !refusals.byId.containsKey(one.id())) {
+                refusals.add(
+                        one,
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "only this node has the message so far, because queue '"
+                                        + queue
+                                        + "' is full or has no majority; deliver it again later",
+                                Map.of("queue", queue, "uncertain", true)));
+            }
+        }
+    }
+
+    private static Optional<Ulid> messageId(DeferredOperation operation) {
+        return switch (operation.kind()) {
+            case SEND -> ((DeferredOperation.Send) operation).message().messageId();
+            case SEND_VIA -> ((DeferredOperation.SendVia) operation).message().messageId();
+            case PUBLISH -> ((DeferredOperation.Publish) operation).publication().messageId();
+            case INVALIDATE, CALL -> Optional.empty();
+        };
     }
 
     private void store(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {

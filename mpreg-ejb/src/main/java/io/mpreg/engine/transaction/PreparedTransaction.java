@@ -126,6 +126,7 @@ final class PreparedTransaction {
                         && !admitted.containsKey(operation.id())) {
                     AdmittedOperation one = services.runner.admit(sender, operation);
                     admitted.put(operation.id(), one);
+                    one.sends().forEach(send -> services.store.checkMajority(send, true));
                     List<String> queues =
                             one.sends().stream().map(DeferredSends.Reservation::name).toList();
                     byte[] form =

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.engine.cluster.spi.JoinGate;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes messages with a guarantee of AT_LEAST_ONCE or above. They reach the subscribers, every
@@ -42,10 +44,28 @@ public final class GuaranteedPublisher {
 
     private final ExchangeContext shared;
     private final Publisher publisher;
+    private volatile @Nullable JoinGate joining;
 
     public GuaranteedPublisher(ExchangeContext shared, Publisher publisher) {
         this.shared = shared;
         this.publisher = publisher;
+    }
+
+    /** Sets the gate at which the copies for queues wait while the node joins its cluster. */
+    public void awaitBindingsAt(JoinGate gate) {
+        joining = gate;
+    }
+
+    private @Nullable JoinGate closedGate() {
+        JoinGate gate = joining;
+        return gate == null || gate.isOpen() ? null : gate;
+    }
+
+    private void awaitBindings() {
+        JoinGate gate = closedGate();
+        if (gate != null) {
+            publisher.awaitOthers(gate.opened());
+        }
     }
 
     /**
@@ -57,6 +77,13 @@ public final class GuaranteedPublisher {
      */
     public CompletableFuture<PublishReceipt> publish(
             ClientContext context, Optional<QueueClient> queues, Publication given, boolean waits) {
+        if (waits) {
+            awaitBindings();
+        }
+        JoinGate gate = closedGate();
+        if (gate != null) {
+            gate.checkRoom();
+        }
         UnifiedMessage message = publisher.message(context, given);
         Publication publication = given.payload(message.payload()).headers(message.headers());
         StorageOutcomes outcomes = new StorageOutcomes();
@@ -80,13 +107,19 @@ public final class GuaranteedPublisher {
         }
         CompletableFuture<?> quorum = shipment == null ? null : shipment.store(outcomes::sending);
         matched += shipment == null ? 0 : shipment.clusters();
-        if (queues.isPresent()) {
-            send(queues.get(), publication, message, waits, outcomes);
-        }
+        Supplier<CompletableFuture<Void>> copies =
+                () -> {
+                    if (queues.isPresent()) {
+                        send(queues.get(), publication, message, waits, outcomes);
+                    }
+                    return outcomes.settled();
+                };
+        CompletableFuture<Void> settled =
+                gate == null ? copies.get() : gate.pass(message.payload().size(), copies);
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
         CompletableFuture<PublishReceipt> stored =
-                outcomes.settled().thenApply(all -> outcomes.receipt(publication, plain));
+                settled.thenApply(all -> outcomes.receipt(publication, plain));
         // A transaction, which comes without queues, has committed and waits for no quorum.
         return quorum == null || queues.isEmpty()
                 ? stored
@@ -209,6 +242,9 @@ public final class GuaranteedPublisher {
      * copy.
      */
     public Set<String> check(ClientContext context, Publication publication) {
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            awaitBindings();
+        }
         UnifiedMessage message = publisher.message(context, publication);
         return publication.guarantee() == Guarantee.FIRE_AND_FORGET
                         || (publisher

@@ -1,14 +1,15 @@
 package io.mpreg.engine.queue.cluster;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.JoinGate;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumers;
+import io.mpreg.engine.queue.cluster.directory.ForwardingAddresses;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueHost;
 import io.mpreg.engine.queue.cluster.directory.QueueLoads;
-import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.move.QueueMoves;
 import io.mpreg.engine.queue.cluster.send.ForwardedSends;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -26,6 +27,13 @@ import java.util.stream.Stream;
  */
 public final class ClusterQueues {
     private static final Logger LOG = System.getLogger(ClusterQueues.class.getName());
+
+    /** Messages that wait for the join may use an eighth of the node's memory. */
+    private static final int MEMORY_PART = 8;
+
+    /** The limit of that wait, if nodes keep joining. */
+    private static final Duration JOINING = Duration.ofSeconds(10);
+
     public final OwnerContext context;
     public final QueueDirectory directory;
     public final QueueCreation creation;
@@ -33,7 +41,9 @@ public final class ClusterQueues {
     public final ForwardedSends sends;
     public final RoamingConsumers consumers;
     public final OwnerRequests requests;
+    public final JoinGate joining;
     private final QueueMoves moves;
+    private volatile boolean handedOver;
     private volatile boolean closed;
 
     /** Registers the handlers; the cluster must not have started. */
@@ -49,12 +59,14 @@ public final class ClusterQueues {
         directory.watch(
                 name -> Optional.ofNullable(directory.served(name)).ifPresent(loads::announceOne));
         directory.start();
+        joining = new JoinGate(context.shared().memory.limit() / MEMORY_PART);
+        var unused = context.until(directory.hosts()::isSettled, JOINING).thenRun(joining::open);
         scheduleRound();
     }
 
     /** Reports each metric with its name. */
     public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
-        sends.metrics(registry);
+        sends.metrics(registry, joining::refused);
         moves.metrics(registry);
         registry.accept("queue.cluster.dropped", consumers::dropped);
         registry.accept("queue.cluster.away", () -> directory.awayFor(Duration.ZERO).size());
@@ -64,10 +76,17 @@ public final class ClusterQueues {
      * Gives this node's queues to the other members, once, and waits a moment for its open sends.
      */
     public synchronized void handOver() {
-        if (!directory.hosts().isLeaving()) {
+        if (!handedOver) {
+            handedOver = true;
             moves.handOver();
             sends.drain();
         }
+    }
+
+    /** Takes the queues of other members again. */
+    public void stay() {
+        handedOver = false;
+        directory.hosts().leaving(false);
     }
 
     /** Ends this node's consumers, hands its queues over, and ends its open sends. */
@@ -96,21 +115,13 @@ public final class ClusterQueues {
             moves.tidy();
             sends.tidy();
             if (!directory.hosts().isLeaving() && directory.hosts().isSettled()) {
-                dropForwardingAddresses();
                 replaceLostOwners();
+                new ForwardingAddresses(host, directory).update();
             }
         } catch (MpregException e) {
             LOG.log(Logger.Level.DEBUG, "the upkeep of the cluster's queues is put off", e);
         } finally {
             scheduleRound();
-        }
-    }
-
-    private void dropForwardingAddresses() {
-        for (StoredQueue queue : context.host().forwardingAddresses()) {
-            if (directory.locate(queue.name()).state() != QueueLocation.State.AWAY) {
-                context.host().dropForwardingAddress(queue.name());
-            }
         }
     }
 

@@ -90,9 +90,11 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 .flatMap(copies -> copies);
     }
 
-    /** Returns the given ids that are in the queue. */
-    public static Set<Ulid> held(QueueState state, Set<Ulid> ids) {
-        return all(state).map(Copy::id).filter(ids::contains).collect(Collectors.toSet());
+    /** Returns the given ids that are in the queue, each with its reference. */
+    public static Map<Ulid, Long> held(QueueState state, Set<Ulid> ids) {
+        return all(state)
+                .filter(copy -> ids.contains(copy.id()))
+                .collect(Collectors.toMap(Copy::id, Copy::ref, Math::min));
     }
 
     /** Returns the number of waiting messages. */

@@ -36,14 +36,14 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
  * The nodes a, b and c on virtual time, with disks that survive a restart. The clock of b is an
  * hour ahead.
  */
-class OwnerLab implements AutoCloseable {
-    static final List<String> IDS = List.of("a", "b", "c");
-    final SimulatedNodes nodes;
+public class OwnerLab implements AutoCloseable {
+    public static final List<String> IDS = List.of("a", "b", "c");
+    public final SimulatedNodes nodes;
     private final Map<String, HeapQueueDisk> disks = new HashMap<>();
     private final Map<String, HeapDisk> replicas = new HashMap<>();
     private final Map<String, QueueClient> clients = new HashMap<>();
 
-    OwnerLab(long seed, String... keys) {
+    public OwnerLab(long seed, String... keys) {
         Map<String, String> values = new HashMap<>(Map.of("mpreg.monitor.capacity", "2000"));
         for (int i = 0; i < keys.length; i += 2) {
             values.put(keys[i], keys[i + 1]);
@@ -79,7 +79,7 @@ class OwnerLab implements AutoCloseable {
     }
 
     /** Starts a node without letting time pass. */
-    final void launch(String id) {
+    public final void launch(String id) {
         SimulatedGroup group =
                 nodes.network().group(id).clockOffset(Duration.ofHours(id.equals("b") ? 1 : 0));
         nodes.on(
@@ -93,36 +93,36 @@ class OwnerLab implements AutoCloseable {
         clients.put(id, nodes.client(id).queues());
     }
 
-    void start(String id) {
+    public void start(String id) {
         launch(id);
         pass(500);
     }
 
     /** Kills a node, and waits until the others know. */
-    void kill(String id) {
+    public void kill(String id) {
         nodes.kill(id);
         pass(2_000);
     }
 
-    void isolate(String id) {
+    public void isolate(String id) {
         nodes.network().isolate(id);
         pass(6_000);
     }
 
-    void heal() {
+    public void heal() {
         nodes.network().heal();
         pass(6_000);
     }
 
-    final void pass(long millis) {
+    public final void pass(long millis) {
         nodes.advance(Duration.ofMillis(millis));
     }
 
-    QueueClient at(String id) {
+    public QueueClient at(String id) {
         return clients.get(id);
     }
 
-    void create(String id, String queue, String... patterns) {
+    public void create(String id, String queue, String... patterns) {
         at(id).create(QueueSpec.named(queue));
         if (patterns.length > 0) {
             at(id).bind(QueueBinding.of(queue, patterns));
@@ -130,7 +130,7 @@ class OwnerLab implements AutoCloseable {
     }
 
     /** Sends a range of numbers at once, and waits for the receipts. */
-    List<SendReceipt> send(String id, String queue, int from, int to) {
+    public List<SendReceipt> send(String id, String queue, int from, int to) {
         return numbers(from, to).stream()
                 .map(n -> at(id).sendAsync(queue, QueueMessage.of(n)))
                 .toList()
@@ -144,7 +144,7 @@ class OwnerLab implements AutoCloseable {
     }
 
     /** Starts a consumer that acknowledges, and returns its growing list of bodies. */
-    List<Integer> consume(String id, ConsumerSpec spec) {
+    public List<Integer> consume(String id, ConsumerSpec spec) {
         List<Integer> got = new ArrayList<>();
         at(id).<Integer>consume(
                         spec.autoAck(true), Integer.class, delivery -> got.add(delivery.body()));
@@ -152,7 +152,7 @@ class OwnerLab implements AutoCloseable {
         return got;
     }
 
-    List<Integer> waiting(String id, String queue) {
+    public List<Integer> waiting(String id, String queue) {
         return at(id).browse(queue, Integer.MAX_VALUE).stream()
                 .map(
                         one ->
@@ -161,21 +161,21 @@ class OwnerLab implements AutoCloseable {
                 .toList();
     }
 
-    String owner(String id, String queue) {
+    public String owner(String id, String queue) {
         return at(id).info(queue).orElseThrow().leader().orElseThrow();
     }
 
-    List<String> holders(String queue) {
+    public List<String> holders(String queue) {
         return IDS.stream()
                 .filter(id -> nodes.node(id).queues().gauges().containsKey(queue))
                 .toList();
     }
 
-    static List<Integer> numbers(int from, int to) {
+    public static List<Integer> numbers(int from, int to) {
         return IntStream.range(from, to).boxed().toList();
     }
 
-    static MpregException fails(ErrorCode code, ThrowingCallable call) {
+    public static MpregException fails(ErrorCode code, ThrowingCallable call) {
         Throwable thrown = catchThrowable(call);
         assertThat(thrown).isNotNull();
         assertThat(Futures.unwrap(thrown))

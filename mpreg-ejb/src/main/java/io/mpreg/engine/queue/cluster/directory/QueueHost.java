@@ -33,8 +33,11 @@ public interface QueueHost {
      */
     void remove(LiveQueue queue, String movedTo);
 
-    /** Returns the definitions of the queues that this node has handed over. */
+    /** Returns the stored definitions of queues that are on other nodes. */
     Collection<StoredQueue> forwardingAddresses();
+
+    /** Stores the definition of a queue on another node, unless this node has that name. */
+    void keepForwardingAddress(StoredQueue definition, String node);
 
     void dropForwardingAddress(String name);
 }

@@ -123,5 +123,9 @@ public final class QueueHosts {
     public void leaving(boolean value) {
         leaving = value;
         cluster.catalog().put(KIND, "leaving", new byte[] {(byte) (value ? 1 : 0)});
+        if (value) {
+            // Sends it at once, for the members that stop at the same moment.
+            var unused = cluster.catalog().propagated();
+        }
     }
 }

@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.QueueContents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +60,7 @@ final class BatchImport {
      */
     CompletableFuture<Void> run(Set<Ulid> known, Executor workers) {
         adoptDefinition();
+        Map<Ulid, Long> present = present();
         List<StoredMark> marks =
                 batch.marks().stream()
                         .map(
@@ -74,6 +76,7 @@ final class BatchImport {
         }
         batch.messages().stream()
                 .filter(one -> !known.contains(one.message().head().id()))
+                .filter(one -> !isPresent(one, present))
                 .forEach(this::split);
         store.drive();
         return CompletableFuture.allOf(
@@ -125,6 +128,36 @@ final class BatchImport {
         if (!missing.isEmpty()) {
             missing.forEach(queue.bindings()::bind);
             queue.save();
+        }
+    }
+
+    /*
+     * A batch whose receiver has crashed before confirming it is on two disks, at an end of each
+     * part of the queue. With several groups, the message here may be for other groups.
+     */
+    private Map<Ulid, Long> present() {
+        boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
+        if (!atAnEnd || Long.bitCount(queue.receivers()) != 1) {
+            return Map.of();
+        }
+        Set<Ulid> ids =
+                batch.messages().stream()
+                        .map(one -> one.message().head().id())
+                        .collect(Collectors.toSet());
+        return queue.call(state -> QueueContents.held(state, ids));
+    }
+
+    /* A sender may have given two different messages one id. */
+    private boolean isPresent(TransferBatch.Moved one, Map<Ulid, Long> present) {
+        Long ref = present.get(one.message().head().id());
+        try {
+            return ref != null
+                    && one.copies().dead().isEmpty()
+                    && !one.message().head().terms().isDirected()
+                    && queue.read(ref).equals(one.message().content());
+        } catch (MpregException e) {
+            // It has just been consumed, so it cannot be compared.
+            return false;
         }
     }
 

@@ -37,6 +37,7 @@ public final class QueueMoves {
     private static final int PARALLEL = 8;
 
     private static final Duration ANSWER = Duration.ofSeconds(20);
+    private static final Duration ROLL_CALL = Duration.ofMillis(500);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
     private final OwnerContext context;
     private final QueueDirectory directory;
@@ -78,6 +79,8 @@ public final class QueueMoves {
         if (limit.isZero() || names.isEmpty() || directory.hosts().successors().isEmpty()) {
             return;
         }
+        // The answers tell which members are stopping too.
+        context.awaitDone(context.cluster().catalog().propagated(), ROLL_CALL);
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         synchronized (this) {
             handOver = done;

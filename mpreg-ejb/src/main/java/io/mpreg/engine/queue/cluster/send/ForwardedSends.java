@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -139,10 +140,11 @@ public final class ForwardedSends {
     }
 
     /** Reports each metric with its name. */
-    public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
+    public void metrics(
+            BiConsumer<String, Supplier<? extends Number>> registry, LongSupplier refusedEarlier) {
         registry.accept("queue.cluster.forwarded", forwarded::sum);
         registry.accept("queue.cluster.repeated", repeated::sum);
-        registry.accept("queue.cluster.refused", refused::sum);
+        registry.accept("queue.cluster.refused", () -> refused.sum() + refusedEarlier.getAsLong());
         registry.accept("queue.cluster.parked", parking::size);
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster.send;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
@@ -11,6 +12,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
@@ -19,13 +21,18 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.QueueContents;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The messages that wait in this node's store for a queue elsewhere: parked sends, and those of
@@ -105,6 +112,42 @@ public final class Parking {
                                 .map(ParkedMessages::flush)
                                 .toArray(CompletableFuture<?>[]::new)),
                 context.settings().ownerWait());
+    }
+
+    /**
+     * Throws if a queue is replicated and has no leader, so that a message would stay on this disk
+     * alone.
+     *
+     * @param waits true to wait for an election
+     */
+    public void checkMajority(String target, boolean waits) {
+        BooleanSupplier led =
+                () -> directory.locate(target).state() != QueueLocation.State.ELECTING;
+        if (!led.getAsBoolean()
+                && !(waits && context.await(context.until(led, context.settings().ownerWait())))) {
+            throw directory.locate(target).refusal(target, false);
+        }
+    }
+
+    /**
+     * Returns those of some messages that wait here for a queue that is or may be replicated, each
+     * with its queue.
+     */
+    public Map<Ulid, String> awaitingReplicas(Supplier<Set<Ulid>> ids) {
+        Map<Ulid, String> found = new HashMap<>();
+        byTarget.forEach(
+                (target, parked) -> {
+                    QueueLocation location = directory.locate(target);
+                    if ((location.replicated() || location.state() == QueueLocation.State.UNKNOWN)
+                            && parked.size() > 0) {
+                        Set<Ulid> wanted = ids.get();
+                        parked.queue
+                                .call(state -> QueueContents.held(state, wanted))
+                                .keySet()
+                                .forEach(id -> found.put(id, target));
+                    }
+                });
+        return found;
     }
 
     /** Throws the owner's refusal of an earlier message that still waits here. */

@@ -141,7 +141,7 @@ final class SendIntake {
             }
         }
         if (!repeats.isEmpty()) {
-            Set<Ulid> held = queue.call(state -> QueueContents.held(state, repeats));
+            Set<Ulid> held = queue.call(state -> QueueContents.held(state, repeats)).keySet();
             repeats.removeIf(id -> !held.contains(id) && !isRecent(fingerprint(id)));
         }
         return repeats;
