@@ -311,8 +311,10 @@ public final class Exchange implements AutoCloseable {
                 joined == null ? null : joined.subscribing(spec, terms, replay);
         String name =
                 spec.durable().map(plain -> context.caller().owner() + '\n' + plain).orElse("");
-        boolean moves = joined != null && joined.names().isElsewhere(name);
-        if (moves) {
+        boolean moves = joined != null && joined.names().isElsewhere(name, adapter.isInProcess());
+        if (joined != null
+                && moves
+                && !(adapter.isInProcess() && joined.names().isInProcessElsewhere(name))) {
             // The name exists, so its own messages take the place of the backlog.
             replay.cancel();
         }
@@ -326,7 +328,8 @@ public final class Exchange implements AutoCloseable {
         }
         if (announce != null) {
             announce.accept(handle);
-            if (joined != null && (moves || joined.names().isElsewhere(name))) {
+            if (joined != null
+                    && (moves || joined.names().isElsewhere(name, adapter.isInProcess()))) {
                 handle.readyAfter(
                         CompletableFuture.allOf(
                                 handle.pending().orElseThrow(),

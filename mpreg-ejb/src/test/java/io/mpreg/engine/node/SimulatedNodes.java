@@ -8,6 +8,7 @@ import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.test.UnsavedDurables;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
@@ -103,6 +105,14 @@ public final class SimulatedNodes implements AutoCloseable {
     /** Returns a new in-process client of a node. */
     public MpregClient client(String id) {
         return node(id).client("test", Codecs.plain());
+    }
+
+    /** Returns a client that the node takes for an anonymous one over a connection. */
+    public MpregClient remoteClient(String id) {
+        return node(id).client(
+                        new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
+                        Codecs.plain(),
+                        Runnable::run);
     }
 
     public void advance(Duration time) {

@@ -100,26 +100,32 @@ public final class ClusterCacheWorkload implements Workload {
             List<CacheClient> regions, int rounds, int puts, String on, Lines lines) {
         Series median = new Series();
         Series p99 = new Series();
+        Series confirmed = new Series();
         for (int round = -rounds / 2; round < rounds; round++) {
-            double[] millis =
-                    IntStream.range(0, puts)
-                            .mapToDouble(put -> timeOnePut(regions))
-                            .sorted()
-                            .toArray();
+            List<PutTime> times =
+                    IntStream.range(0, puts).mapToObj(put -> timeOnePut(regions)).toList();
+            double[] millis = times.stream().mapToDouble(PutTime::gone).sorted().toArray();
+            double[] replies = times.stream().mapToDouble(PutTime::confirmed).sorted().toArray();
             if (round >= 0) {
                 median.add(millis[puts / 2]);
                 p99.add(millis[puts * 99 / 100]);
+                confirmed.add(replies[puts * 99 / 100]);
             }
         }
+        lines.result("put_confirmed_p99_ms", confirmed, Map.of("on", on, "puts", puts));
         lines.result("put_to_gone_p50_ms", median, Map.of("on", on, "puts", puts));
         lines.result("put_to_gone_p99_ms", p99, Map.of("on", on, "puts", puts, "target", 5));
     }
 
     /**
-     * Returns the milliseconds from the start of a put until a client of each other node has read a
-     * miss.
+     * The milliseconds from the start of a put.
+     *
+     * @param confirmed until its reply, which waits for both other nodes to drop their copies
+     * @param gone until a client of each has read a miss, which adds two round trips
      */
-    private static double timeOnePut(List<CacheClient> regions) {
+    private record PutTime(double confirmed, double gone) {}
+
+    private static PutTime timeOnePut(List<CacheClient> regions) {
         List<CacheClient> others = regions.subList(1, regions.size());
         for (CacheClient other : others) {
             if (!other.getOrReserve("k", PutOptions.NONE).reservation().orElseThrow().keep("old")) {
@@ -128,6 +134,7 @@ public final class ClusterCacheWorkload implements Workload {
         }
         long start = System.nanoTime();
         regions.get(0).put("k", "new");
+        long replied = System.nanoTime();
         for (CacheClient other : others) {
             while (other.get("k").isPresent()) {
                 if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(30)) {
@@ -135,7 +142,7 @@ public final class ClusterCacheWorkload implements Workload {
                 }
             }
         }
-        return (System.nanoTime() - start) / 1e6;
+        return new PutTime((replied - start) / 1e6, (System.nanoTime() - start) / 1e6);
     }
 
     private static void singleFlight(

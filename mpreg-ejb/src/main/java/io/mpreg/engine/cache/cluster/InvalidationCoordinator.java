@@ -42,15 +42,17 @@ final class InvalidationCoordinator implements RegionCoordinator {
 
     @Override
     public void wrote(RegionEntry entry) {
-        broadcast(Invalidation.By.KEY, entry.key());
+        broadcast(
+                entry.isAtomic() ? PeerMessage.Invalidate.COPY : Invalidation.By.KEY.name(),
+                entry.key());
     }
 
     @Override
     public void invalidated(Invalidation invalidation) {
-        broadcast(invalidation.by(), invalidation.value());
+        broadcast(invalidation.by().name(), invalidation.value());
     }
 
-    private void broadcast(Invalidation.By by, String value) {
+    private void broadcast(String by, String value) {
         if (outbox.alone()) {
             if (!unsent) {
                 unsent = true;
@@ -61,8 +63,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
             countUnsent();
             long previous = latest();
             sent++;
-            outbox.broadcast(
-                    new PeerMessage.Invalidate(region.name(), previous, sent, by.name(), value));
+            outbox.broadcast(new PeerMessage.Invalidate(region.name(), previous, sent, by, value));
         }
     }
 
@@ -83,10 +84,12 @@ final class InvalidationCoordinator implements RegionCoordinator {
                 dropAll(from);
             }
             arrived(from, invalidate.sequence());
-            cascade.invalidate(
-                    region.name(),
-                    new Invalidation(Invalidation.By.valueOf(invalidate.by()), invalidate.value()),
-                    ChangeCause.ofPeer(from));
+            if (invalidate.by().equals(PeerMessage.Invalidate.COPY)) {
+                cascade.dropCopy(region, invalidate.value(), ChangeCause.ofPeer(from));
+            } else {
+                cascade.invalidate(
+                        region.name(), invalidate.invalidation(), ChangeCause.ofPeer(from));
+            }
         } else if (message instanceof PeerMessage.Write write) {
             // The peer replicates this region and this node does not. The local entry is stale.
             cascade.invalidate(

@@ -9,7 +9,6 @@ import io.mpreg.engine.cache.operation.ChangeCause;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
-import io.mpreg.engine.cache.spi.Invalidation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +72,7 @@ final class PeerInbox {
             RegionCoordinator.of(region).receive(from, sent);
         } else if (sent instanceof PeerMessage.Invalidate invalidate) {
             cascade.invalidate(
-                    invalidate.region(),
-                    new Invalidation(Invalidation.By.valueOf(invalidate.by()), invalidate.value()),
-                    ChangeCause.ofPeer(from));
+                    invalidate.region(), invalidate.invalidation(), ChangeCause.ofPeer(from));
         }
     }
 

@@ -31,6 +31,9 @@ final class PeerLink {
     private static final int LANES = 8;
     private static final int FRAME_BYTES = 60 << 10;
 
+    /** The frames that a requester sends itself: its change, and the request behind it. */
+    private static final int INLINE_FRAMES = 2;
+
     /** The bytes that may wait even if memory is short, as it normally is with full caches. */
     private static final int GRANTED_BYTES = 1 << 20;
 
@@ -43,6 +46,9 @@ final class PeerLink {
     private long bytes;
     private boolean draining;
     private boolean overflowed;
+
+    /** Whether the drain still waits for its worker, so that a request may take it over. */
+    private boolean unclaimed;
 
     /** The last step, while it can take more messages. */
     private @Nullable Batch open;
@@ -86,8 +92,19 @@ final class PeerLink {
                 return;
             }
             draining = true;
+            unclaimed = true;
         }
-        cluster.workers().execute(this::drain);
+        cluster.workers().execute(this::claimDrain);
+    }
+
+    private void claimDrain() {
+        synchronized (this) {
+            if (!unclaimed) {
+                return;
+            }
+            unclaimed = false;
+        }
+        drain();
     }
 
     private boolean book(int more) {
@@ -105,14 +122,18 @@ final class PeerLink {
         synchronized (this) {
             open = null;
             steps.add(() -> reply.isDone() || tryAsk(type, body, timeout, reply));
-            if (draining) {
+            if (draining && !unclaimed) {
                 return;
             }
             draining = true;
+            unclaimed = false;
         }
-        if (sendNext()) {
-            continueOnWorker();
+        for (int frame = 0; frame < INLINE_FRAMES; frame++) {
+            if (!sendNext()) {
+                return;
+            }
         }
+        continueOnWorker();
     }
 
     private boolean tryAsk(

@@ -120,6 +120,29 @@ public final class InvalidationCascade {
         }
     }
 
+    /**
+     * Invalidates a key that a peer changed atomically. A counter or structure of this node stays,
+     * or the nodes would reset each other's.
+     */
+    public void dropCopy(Region region, String key, ChangeCause cause) {
+        KeyRef id = new KeyRef(region.name(), key);
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            shared.loads().markAllStale(load -> load.id().equals(id));
+            RegionEntry copy = region.dropIf(id, entry -> !entry.isAtomic());
+            if (copy != null) {
+                dropped.put(id, copy);
+            }
+            dropDependents(List.of(id), Set.of(), dropped);
+        } finally {
+            lock.unlock();
+        }
+        announce(dropped, cause.selecting(Invalidation.key(key)));
+        processEvictions();
+    }
+
     /** Drops the dependents of a key that a peer removed, except those the peer drops itself. */
     public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent, ChangeCause cause) {
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();

@@ -1,7 +1,6 @@
 package io.mpreg.engine.cache.operation;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
@@ -24,22 +23,17 @@ import io.mpreg.api.cache.StructureType;
 import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.cache.WarmUp;
 import io.mpreg.engine.cache.region.Region;
-import io.mpreg.engine.cache.region.RegionCounters;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.cache.spi.Invalidation;
-import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.spi.RegionDifferences;
-import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class RegionClient implements CacheClient, RegionDifferences, ClusteredRegion {
-
-    private static final System.Logger LOG = System.getLogger(RegionClient.class.getName());
 
     private final CacheContext core;
     private final ClientContext context;
@@ -91,32 +83,12 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean configure(RegionSpec spec) {
-        core.ensureOpen();
-        EntryStores.check(spec);
-        if (core.regions().find(name) == null || !context.permissions().seesRegion(name)) {
-            rights.administer("");
-        }
-        if (core.regions().create(name, Optional.of(spec), context.permissions())) {
-            return true;
-        }
-        Map<String, Difference> differs = differences(spec);
-        // A remote client gets the differences in its reply.
-        if (!differs.isEmpty() && context.caller().origin() != Caller.Origin.REMOTE) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "region ''{0}'' exists, with other settings than asked for: {1}",
-                    name,
-                    differs);
-        }
-        return false;
+        return whole().configure(spec);
     }
 
     @Override
     public Map<String, Difference> differences(RegionSpec asked) {
-        Region region = core.regions().find(name);
-        return region == null
-                ? Map.of()
-                : core.regions().settings().differences(region.spec(), asked);
+        return whole().differences(asked);
     }
 
     @Override
@@ -324,16 +296,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
-        rights.inspect();
-        core.ensureOpen();
-        if (limit < 1) {
-            throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
-        }
-        KeyPattern keys = KeyPattern.of(pattern);
-        Region region = core.regions().find(name);
-        return region == null
-                ? new ScanPage(List.of(), Optional.empty())
-                : KeyScan.page(region, keys, limit, cursor);
+        return whole().scan(pattern, limit, cursor);
     }
 
     @Override
@@ -345,59 +308,27 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public CompletionStage<PeerWarmUp> warmFromPeers() {
-        rights.invalidate();
-        core.ensureOpen();
-        Region region = core.regions().find(name);
-        if (region == null || region.spec().mode() != RegionSpec.Mode.REPLICATED) {
-            return CompletableFuture.failedFuture(
-                    MpregRequestException.field(
-                            "region",
-                            "'"
-                                    + name
-                                    + "' is "
-                                    + (region == null ? "not there" : region.spec().mode())
-                                    + "; only a REPLICATED region can be fetched from other nodes,"
-                                    + " so warm this one with a loader"));
-        }
-        return core.cluster().fetch(region);
+        return whole().warmFromPeers();
     }
 
     @Override
     public CompletionStage<CacheCheck> check(boolean repair) {
-        rights.inspect();
-        if (repair) {
-            rights.invalidate();
-        }
-        core.ensureOpen();
-        return core.cluster().check(name, repair);
+        return whole().check(repair);
     }
 
     @Override
     public long clear() {
-        rights.invalidate();
-        core.ensureOpen();
-        Region region = core.regions().find(name);
-        return region == null ? 0 : core.cascade().clear(region, cause.orCurrent());
+        return whole().clear();
     }
 
     @Override
     public boolean removeRegion() {
-        rights.administer(core.regions().owner(name));
-        core.ensureOpen();
-        return core.cascade().removeRegion(name, cause.orCurrent());
+        return whole().removeRegion();
     }
 
     @Override
     public CacheStats stats() {
-        rights.inspect();
-        core.ensureOpen();
-        Region region = core.regions().find(name);
-        if (region == null) {
-            return RegionCounters.NOTHING;
-        }
-        region.cleanUp();
-        core.cascade().processEvictions();
-        return region.stats();
+        return whole().stats();
     }
 
     @Override
@@ -498,6 +429,10 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
             known = region;
         }
         return region;
+    }
+
+    private RegionAdministration whole() {
+        return new RegionAdministration(core, context, name, rights, cause);
     }
 
     private Value value(Payload payload) {

@@ -272,7 +272,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
             RegionEntry present = ifAbsent ? peek(key) : null;
             return present != null
                     ? new Written(present, false)
-                    : new Written(write(key, value, attributes), true);
+                    : new Written(write(key, value, attributes, ifAbsent), true);
         } finally {
             keyLock.unlock();
         }
@@ -318,14 +318,14 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
                                 @Override
                                 public RegionEntry write(Payload value, EntryAttributes given) {
-                                    written[0] = Region.this.write(key, value, given);
+                                    written[0] = Region.this.write(key, value, given, true);
                                     return written[0];
                                 }
 
                                 @Override
                                 public void write(MutableStructure value) {
                                     capacity.admit(name, key, value.bytes());
-                                    written[0] = wrote(place(entry(key, value, attributes)));
+                                    written[0] = wrote(place(entry(key, value, attributes)), true);
                                 }
                             });
             return new Changed<>(result, written[0]);
@@ -521,9 +521,10 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    private RegionEntry write(String key, Payload value, EntryAttributes attributes) {
+    private RegionEntry write(
+            String key, Payload value, EntryAttributes attributes, boolean atomic) {
         capacity.admit(name, key, value.size());
-        return wrote(place(key, value, attributes));
+        return wrote(place(key, value, attributes), atomic);
     }
 
     private RegionEntry entry(String key, MutableStructure value, EntryAttributes attributes) {
@@ -531,7 +532,10 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return new RegionEntry(this, key, value, versions.incrementAndGet(), millis, attributes);
     }
 
-    private RegionEntry wrote(RegionEntry entry) {
+    private RegionEntry wrote(RegionEntry entry, boolean atomic) {
+        if (atomic) {
+            entry.markAtomic();
+        }
         // After storing, so that a load that starts from now on finds the entry.
         shared.loads().markStale(name, entry.key());
         listener.wrote(entry);

@@ -32,6 +32,7 @@ public final class RegionEntry extends EntryReadFields {
     private final long createdMillis;
     private final EntryAttributes attributes;
     private boolean refreshing;
+    private boolean atomic;
     private final int size;
     private final int heap;
     private final @Nullable MutableStructure structure;
@@ -154,5 +155,14 @@ public final class RegionEntry extends EntryReadFields {
             }
         }
         return bytes;
+    }
+
+    /** Returns whether an atomic operation of this node wrote the entry. Needs the key lock. */
+    public boolean isAtomic() {
+        return atomic;
+    }
+
+    public void markAtomic() {
+        atomic = true;
     }
 }

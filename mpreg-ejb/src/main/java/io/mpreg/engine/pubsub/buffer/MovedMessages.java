@@ -4,12 +4,12 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The merge of a durable name's messages from another node with those collected here.
@@ -29,36 +29,59 @@ public final class MovedMessages {
     }
 
     /**
-     * Puts moved messages ahead of all but clearly older ones. Of a message that both nodes have,
-     * the moved one stays.
+     * Merges moved messages with those here. Of a message that both nodes have, the moved one
+     * stays. The order is: clearly older ones of this node; the moved ones; the rest. Messages that
+     * came here before the first common one go ahead of the common end of the moved ones.
      */
     public static void merge(
             PendingMessages pending, List<UnifiedMessage> moved, SubscriptionTerms terms) {
         if (moved.isEmpty()) {
             return;
         }
-        Set<Ulid> ids = new HashSet<>();
-        moved.forEach(message -> ids.add(message.id()));
-        Deque<UnifiedMessage> here = new ArrayDeque<>();
+        Set<Ulid> onlyMoved = new HashSet<>();
+        moved.forEach(message -> onlyMoved.add(message.id()));
+        Set<Ulid> ids = Set.copyOf(onlyMoved);
+        List<UnifiedMessage> here = new ArrayList<>();
+        int beforeCommon = -1;
         for (UnifiedMessage message : pending.drain()) {
             if (ids.contains(message.id())) {
+                beforeCommon = beforeCommon < 0 ? here.size() : beforeCommon;
+                onlyMoved.remove(message.id());
                 pending.release(message);
             } else {
                 here.add(message);
             }
         }
-        long first = moved.get(0).timestamp() - CLOCK_TOLERANCE_MILLIS;
-        while (!here.isEmpty() && here.element().timestamp() < first) {
-            pending.replay().addLast(here.remove());
+        List<UnifiedMessage> wanted = moved.stream().filter(terms::covers).toList();
+        moved.stream().filter(message -> !terms.covers(message)).forEach(pending::release);
+
+        int older = (int) here.stream().takeWhile(olderThan(moved)).count();
+        int between = Math.max(older, beforeCommon);
+        int commonEnd = wanted.size();
+        while (between > older
+                && commonEnd > 0
+                && !onlyMoved.contains(wanted.get(commonEnd - 1).id())) {
+            commonEnd--;
         }
-        for (UnifiedMessage message : moved) {
-            if (terms.covers(message)) {
-                pending.replay().addLast(message);
-            } else {
-                pending.release(message);
-            }
-        }
-        here.forEach(message -> pending.replay().addLast(storedLast(pending, message)));
+        here.subList(0, older).forEach(pending.replay()::addLast);
+        wanted.subList(0, commonEnd).forEach(pending.replay()::addLast);
+        Stream.of(
+                        here.subList(older, between),
+                        wanted.subList(commonEnd, wanted.size()),
+                        here.subList(between, here.size()))
+                .flatMap(List::stream)
+                .forEach(message -> pending.replay().addLast(storedLast(pending, message)));
+    }
+
+    /**
+     * Tests for an earlier time. Within the tolerance of the clocks, the ids must agree with it.
+     */
+    private static Predicate<UnifiedMessage> olderThan(List<UnifiedMessage> moved) {
+        long time = moved.stream().mapToLong(UnifiedMessage::timestamp).min().orElseThrow();
+        Ulid id = moved.stream().map(UnifiedMessage::id).min(Ulid::compareTo).orElseThrow();
+        return message ->
+                message.timestamp()
+                        < time - (message.id().compareTo(id) < 0 ? 0 : CLOCK_TOLERANCE_MILLIS);
     }
 
     /** Stores a message again, because a restart replays messages in the order of the store. */

@@ -73,7 +73,8 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         interests = new RemoteInterests(cluster.catalog(), local.shared());
         waits = new WaitLeases(peers);
         relay = new GroupRelay(peers);
-        fanout = new Fanout(peers, local.backlog(), relay);
+        names = new MovingNames(peers, durables, advertiser::subscriber);
+        fanout = new Fanout(peers, local.backlog(), relay, names.standIns());
         receiver = new RunReceiver(peers, local, relay, interests);
         pages = new BacklogPages(peers, local.backlog());
         early = new EarlyReplays(peers);
@@ -85,7 +86,6 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
                     local.shared().sequencer.exclusively(() -> {});
                     return peers.of(from).link.drain().thenApply(done -> new byte[0]);
                 });
-        names = new MovingNames(peers, durables, advertiser::subscriber);
         cluster.onLost(waits::forget);
         cluster.onLost(peers::lose);
     }

@@ -46,15 +46,17 @@ final class Fanout implements Forwarder {
     private final ExchangeContext shared;
     private final Backlog backlog;
     private final GroupRelay relay;
+    private final StandIns standIns;
 
     /** Guarded by the sequencer lock. */
     private final List<CompletableFuture<?>> pauses = new ArrayList<>();
 
-    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay) {
+    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay, StandIns standIns) {
         this.peers = peers;
         this.shared = peers.shared;
         this.backlog = backlog;
         this.relay = relay;
+        this.standIns = standIns;
     }
 
     /** Returns whether the messages of a topic go to other nodes. */
@@ -66,6 +68,7 @@ final class Fanout implements Forwarder {
     public Distribution plan(UnifiedMessage message, boolean blocking, int acks) {
         Plan plan = new Plan(message, shared.router.route(message), blocking, acks);
         if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            standIns.requireCollected(message.topic());
             plan.guarantee();
         }
         for (int i = 0; i < plan.stops.size(); i++) {

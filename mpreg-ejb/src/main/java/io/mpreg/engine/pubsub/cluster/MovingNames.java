@@ -1,20 +1,18 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
+import io.mpreg.engine.pubsub.cluster.protocol.NameDefinition;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.durable.NameWatcher;
-import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The other node removes the name.
  * </ol>
  *
+ * <p>An application that listens in the JVMs of several nodes at once keeps a copy on each.
+ *
  * <p><b>Threads.</b> Thread-safe. One gathering of a name runs at a time.
  */
 public final class MovingNames implements NameWatcher {
@@ -53,6 +53,7 @@ public final class MovingNames implements NameWatcher {
     private final DurableNames names;
     private final Consumer<Subscriber> advertise;
     private final NameOffers offers;
+    private final StandIns standIns;
     private final Map<String, NameClaim> claims = new ConcurrentHashMap<>();
     private final Map<String, Map<Member, NameClaim>> rivals = new ConcurrentHashMap<>();
 
@@ -65,7 +66,8 @@ public final class MovingNames implements NameWatcher {
         this.peers = peers;
         this.names = names;
         this.advertise = advertise;
-        this.offers = new NameOffers(peers, names, claims);
+        this.offers = new NameOffers(peers, names, claims, name -> claim(name, false));
+        this.standIns = new StandIns(peers, name -> !isCollected(name), this::adopt);
         names.watch(this);
         peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
         peers.answer(TopicFrames.NAME_ADOPT, this::adopt);
@@ -74,8 +76,30 @@ public final class MovingNames implements NameWatcher {
     /**
      * Returns whether another node has a name, so that a subscriber here must {@link #gather} it.
      */
-    public boolean isElsewhere(String name) {
-        return rivals.containsKey(name);
+    public boolean isElsewhere(String name, boolean inProcess) {
+        return rivals.containsKey(name)
+                && !movable(
+                                name,
+                                new NameClaim(
+                                        true, 1, peers.self.node(), inProcess, isPerNode(name)))
+                        .isEmpty();
+    }
+
+    /** Returns whether an application listens under a name in the JVM of another node. */
+    public boolean isInProcessElsewhere(String name) {
+        return rivals.getOrDefault(name, Map.of()).values().stream().anyMatch(NameClaim::inProcess);
+    }
+
+    /** Returns the other copies of a name that are to become one with this node's. */
+    private Map<Member, NameClaim> movable(String name, NameClaim own) {
+        Map<Member, NameClaim> others = new HashMap<>(rivals.getOrDefault(name, Map.of()));
+        others.values().removeIf(other -> other.staysBeside(own));
+        return others;
+    }
+
+    private boolean isPerNode(String name) {
+        NameClaim own = claims.get(name);
+        return own != null && own.perNode();
     }
 
     @Override
@@ -83,24 +107,59 @@ public final class MovingNames implements NameWatcher {
         if (change != NameWatcher.Change.DETACHED) {
             offers.withdraw(name);
         }
-        switch (change) {
-            case ATTACHED -> claim(name, true, peers.cluster.clock().next());
-            case DETACHED ->
-                    claim(
-                            name,
-                            false,
-                            Optional.ofNullable(claims.get(name)).map(NameClaim::time).orElse(0L));
-            case REMOVED -> {
-                claims.remove(name);
-                peers.cluster.catalog().remove(NameClaim.KIND, name);
-            }
+        if (change == NameWatcher.Change.REMOVED) {
+            claims.remove(name);
+            peers.cluster.catalog().remove(NameClaim.KIND, name);
+            standIns.withdraw(name);
+        } else {
+            claim(name, change == NameWatcher.Change.ATTACHED);
         }
     }
 
-    private void claim(String name, boolean attached, long time) {
-        NameClaim claim = new NameClaim(attached, time, peers.self.node());
-        claims.put(name, claim);
-        peers.cluster.catalog().put(NameClaim.KIND, name, TopicFrames.body(claim::write));
+    /**
+     * Announces the state of a name, and returns its subscriber. A renewed claim beats earlier
+     * ones.
+     */
+    private Optional<Subscriber> claim(String name, boolean renewed) {
+        return names.with(
+                name,
+                subscriber -> {
+                    long before =
+                            Optional.ofNullable(claims.get(name)).map(NameClaim::time).orElse(0L);
+                    ListenerAdapter listener = subscriber.listener();
+                    NameClaim claim =
+                            new NameClaim(
+                                    listener != null,
+                                    renewed ? peers.cluster.clock().next() : before,
+                                    peers.self.node(),
+                                    listener != null && listener.isInProcess(),
+                                    isPerNode(name));
+                    if (rivals.getOrDefault(name, Map.of()).values().stream()
+                            .anyMatch(claim::staysBeside)) {
+                        claim = claim.asPerNode();
+                    }
+                    claims.put(name, claim);
+                    peers.cluster
+                            .catalog()
+                            .put(NameClaim.KIND, name, TopicFrames.body(claim::write));
+                    if (subscriber.isPersistent() && !claim.perNode()) {
+                        standIns.announce(name, describe(name, subscriber));
+                    } else {
+                        standIns.withdraw(name);
+                    }
+                    return subscriber;
+                });
+    }
+
+    StandIns standIns() {
+        return standIns;
+    }
+
+    /** Returns whether a present member has a copy of a name. */
+    private boolean isCollected(String name) {
+        return claims.containsKey(name)
+                || rivals.getOrDefault(name, Map.of()).keySet().stream()
+                        .anyMatch(peers.cluster.members()::contains);
     }
 
     private void claimed(Member member, String name, byte @Nullable [] value) {
@@ -119,7 +178,7 @@ public final class MovingNames implements NameWatcher {
     }
 
     private void review(String name) {
-        if (!leaving && claims.containsKey(name) && isElsewhere(name)) {
+        if (!leaving && claims.containsKey(name) && rivals.containsKey(name)) {
             var unused = gather(name);
         }
     }
@@ -147,9 +206,9 @@ public final class MovingNames implements NameWatcher {
     }
 
     private CompletableFuture<Integer> next(String name, int replayed, int attempts) {
-        Subscriber target = names.with(name, same -> same).orElse(null);
+        Subscriber target = claim(name, false).orElse(null);
         NameClaim claim = claims.get(name);
-        Map<Member, NameClaim> others = rivals.getOrDefault(name, Map.of());
+        Map<Member, NameClaim> others = claim == null ? Map.of() : movable(name, claim);
         if (target == null
                 || claim == null
                 || others.isEmpty()
@@ -200,6 +259,9 @@ public final class MovingNames implements NameWatcher {
         peers.await(peers.cluster.catalog().propagated());
         List<CompletableFuture<byte[]>> adoptions = new ArrayList<>();
         for (String name : claims.keySet()) {
+            if (isPerNode(name)) {
+                continue;
+            }
             // A rival collects already, and may be taking this copy.
             Member heir =
                     rivals.getOrDefault(name, Map.of()).keySet().stream()
@@ -226,15 +288,7 @@ public final class MovingNames implements NameWatcher {
     }
 
     private static byte[] describe(String name, Subscriber subscriber) {
-        SubscriptionTerms terms = subscriber.terms();
-        return TopicFrames.body(
-                out -> {
-                    TopicFrames.writePatterns(out.text(name), terms.patterns().patterns());
-                    out.headers(new Headers(terms.filter()))
-                            .octet(subscriber.isPersistent() ? 1 : 0)
-                            .text(terms.onSlow().name())
-                            .text(Objects.requireNonNullElse(terms.coalesceBy(), ""));
-                });
+        return NameDefinition.write(name, subscriber.terms(), subscriber.isPersistent());
     }
 
     private CompletableFuture<byte[]> adopt(BinaryReader in) {
@@ -242,21 +296,8 @@ public final class MovingNames implements NameWatcher {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }
         String name = in.text();
-        names.adopt(
-                name,
-                SubscriptionSpec.of(TopicFrames.readTexts(in).toArray(String[]::new))
-                        .durable(DurableNames.plain(name))
-                        .filter(in.headers().values())
-                        .persistent(in.octet() != 0)
-                        .onSlow(TopicFrames.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
-                        .keyHeader(in.text()));
-        names.with(
-                        name,
-                        subscriber -> {
-                            claim(name, !subscriber.isDetached(), peers.cluster.clock().next());
-                            return subscriber;
-                        })
-                .ifPresent(advertise);
+        names.adopt(name, NameDefinition.read(DurableNames.plain(name), in));
+        claim(name, true).ifPresent(advertise);
         return peers.cluster
                 .catalog()
                 .propagated()

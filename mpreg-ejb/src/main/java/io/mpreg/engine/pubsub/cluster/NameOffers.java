@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,13 +35,21 @@ final class NameOffers {
     private final TopicPeers peers;
     private final DurableNames names;
     private final Map<String, NameClaim> claims;
+    private final Consumer<String> announce;
     private final Map<String, Offer> offers = new ConcurrentHashMap<>();
 
-    /** Registers the handlers, which read this node's claims. */
-    NameOffers(TopicPeers peers, DurableNames names, Map<String, NameClaim> claims) {
+    /**
+     * Registers the handlers, which read this node's claims and announce those that they change.
+     */
+    NameOffers(
+            TopicPeers peers,
+            DurableNames names,
+            Map<String, NameClaim> claims,
+            Consumer<String> announce) {
         this.peers = peers;
         this.names = names;
         this.claims = claims;
+        this.announce = announce;
         peers.answer(TopicFrames.NAME_OFFER, in -> offer(in.text(), NameClaim.read(in)));
         peers.answer(
                 TopicFrames.NAME_PAGE,
@@ -77,7 +86,14 @@ final class NameOffers {
     }
 
     private Subscriber giveWay(String name, Subscriber subscriber, NameClaim rival) {
-        if (!rival.beats(claims.getOrDefault(name, rival))) {
+        NameClaim own = claims.getOrDefault(name, rival);
+        // Decided here, because the rival's catalog may show a listener that has left.
+        if (own.inProcess() && rival.inProcess()) {
+            claims.put(name, own.asPerNode());
+            announce.accept(name);
+            throw changed(name);
+        }
+        if (!rival.beats(own) || own.staysBeside(rival)) {
             throw changed(name);
         }
         names.displace(name, subscriber);

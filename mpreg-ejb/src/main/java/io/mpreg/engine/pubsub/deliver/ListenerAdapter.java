@@ -9,6 +9,7 @@ import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.monitor.Spans;
@@ -295,6 +296,11 @@ public final class ListenerAdapter {
             failed(message, e);
             return false;
         }
+    }
+
+    /** Returns whether the listener belongs to an application in the node's JVM. */
+    public boolean isInProcess() {
+        return context.caller().origin() == Caller.Origin.LOCAL;
     }
 
     /** Returns whether the listener takes whole batches. */

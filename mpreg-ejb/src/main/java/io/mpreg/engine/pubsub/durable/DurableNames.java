@@ -111,7 +111,6 @@ public final class DurableNames implements AutoCloseable {
             if (known != expected) {
                 changed(name, spec, expected, known);
             }
-            watcher.changed(name, NameWatcher.Change.ATTACHED);
             if (known != null) {
                 if (paused) {
                     known.pause(true);
@@ -128,7 +127,7 @@ public final class DurableNames implements AutoCloseable {
             names.put(name, fresh);
             fresh.pause(paused);
             int replayed = subscriptions.open(fresh, spec, replay, leaving);
-            return handle(name, fresh, listener, replayed);
+            return attached(name, fresh, listener, replayed);
         }
     }
 
@@ -217,15 +216,16 @@ public final class DurableNames implements AutoCloseable {
         subscriptions.reregister(known, known.terms(), terms);
         subscriptions.closeInto(leaving, known, terms);
         int replayed = known.attach(terms, listener);
-        return handle(name, known, listener, replayed);
+        return attached(name, known, listener, replayed);
     }
 
     private @Nullable PersistentMessages persistence(String name, boolean persistent) {
         return persistent ? new StoredMessages(shared, store, name) : null;
     }
 
-    private SubscriptionHandle handle(
+    private SubscriptionHandle attached(
             String name, Subscriber subscriber, ListenerAdapter listener, int replayed) {
+        watcher.changed(name, NameWatcher.Change.ATTACHED);
         return new SubscriptionHandle(
                 listener, subscriber, replayed, true, (left, from) -> detach(name, left, from));
     }

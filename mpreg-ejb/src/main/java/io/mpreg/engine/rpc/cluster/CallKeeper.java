@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.CallQueues;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.time.HybridClock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -70,6 +71,11 @@ final class CallKeeper {
                         + obstacle);
     }
 
+    /** Returns the time of the cluster, on which nodes with different wall clocks agree. */
+    long millis() {
+        return HybridClock.millis(cluster.clock().next());
+    }
+
     private boolean isCurrent(Term one) {
         return !closed && leaders.term(CallQueues.REPLICATED).equals(Optional.of(one.id));
     }
@@ -99,7 +105,7 @@ final class CallKeeper {
     }
 
     private void review(int replicas) {
-        CallQueues pair = queues == null ? CallQueues.replicated(services) : queues;
+        CallQueues pair = queues == null ? CallQueues.replicated(services, this::millis) : queues;
         queues = pair;
         if (replicas > 1 && !leaders.isReplicated(CallQueues.REPLICATED)) {
             pair.create(replicas);

@@ -78,7 +78,7 @@ final class ReplicatedCalls implements CallStore {
                         new QueryAnswers(kept.services().requests(), () -> keeper.calls(1), own));
         handlers.forEach(cluster::onRequest);
         if (replicas > 1) {
-            kept.storeIn(this);
+            kept.storeIn(this, keeper::millis);
         }
     }
 

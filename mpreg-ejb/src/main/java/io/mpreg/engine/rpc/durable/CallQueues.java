@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /**
  * The two queues of durable requests: a request stays in the first until its result is in the
@@ -28,9 +29,19 @@ public final class CallQueues {
     final CallServices services;
     final String calls;
     final ResultStore results;
+
+    /** The clock by which requests age, in milliseconds. */
+    final LongSupplier clock;
+
     private final String resultQueue;
 
-    private CallQueues(CallServices services, String calls, String resultQueue, String account) {
+    private CallQueues(
+            CallServices services,
+            String calls,
+            String resultQueue,
+            String account,
+            LongSupplier clock) {
+        this.clock = clock;
         this.services = services;
         this.calls = calls;
         this.resultQueue = resultQueue;
@@ -38,12 +49,21 @@ public final class CallQueues {
     }
 
     static CallQueues own(CallServices services) {
-        return new CallQueues(services, OWN, "mpreg.rpc.results", "rpc results");
+        return new CallQueues(
+                services,
+                OWN,
+                "mpreg.rpc.results",
+                "rpc results",
+                services.host().platform().clock()::millis);
     }
 
-    public static CallQueues replicated(CallServices services) {
+    public static CallQueues replicated(CallServices services, LongSupplier clock) {
         return new CallQueues(
-                services, REPLICATED, "mpreg.rpc.replicated.results", "rpc replicated results");
+                services,
+                REPLICATED,
+                "mpreg.rpc.replicated.results",
+                "rpc replicated results",
+                clock);
     }
 
     /** Creates the missing queues; it blocks. */

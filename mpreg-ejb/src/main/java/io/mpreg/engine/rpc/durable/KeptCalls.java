@@ -10,6 +10,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /**
  * The durable requests of a node. It validates new ones and passes them to its own queues, or to
@@ -21,6 +22,7 @@ public final class KeptCalls implements DurableCalls {
     private final CallServices services;
     private final QueuedCalls own;
     private volatile CallStore store;
+    private volatile LongSupplier clock;
 
     /**
      * Resumes the requests stored before a restart. The queues exist only after the first durable
@@ -30,6 +32,7 @@ public final class KeptCalls implements DurableCalls {
         this.services = services;
         own = new QueuedCalls(CallQueues.own(services));
         store = own;
+        clock = services.host().platform().clock()::millis;
         if (services.queues().info(CallQueues.OWN).isPresent()) {
             own.createAndOpen();
         }
@@ -49,7 +52,9 @@ public final class KeptCalls implements DurableCalls {
         return own.has(draft.id()) ? own : store;
     }
 
-    public void storeIn(CallStore replicated) {
+    /** Sends new requests to replicated queues, dated by the clock that their nodes share. */
+    public void storeIn(CallStore replicated, LongSupplier sharedClock) {
+        clock = sharedClock;
         store = replicated;
     }
 
@@ -64,7 +69,7 @@ public final class KeptCalls implements DurableCalls {
                         request,
                         requests.identify(request, caller),
                         caller,
-                        services.host().platform().clock().millis(),
+                        clock.getAsLong(),
                         publication),
                 graph,
                 caller,

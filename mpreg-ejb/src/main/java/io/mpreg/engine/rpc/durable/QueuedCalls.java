@@ -57,7 +57,7 @@ public final class QueuedCalls implements CallStore {
         this.queues = pair.services.queues();
         this.settings = host.settings().durable();
         this.results = pair.results;
-        this.runner = new StoredCallRunner(pair.services, results, pendingCalls);
+        this.runner = new StoredCallRunner(pair, pendingCalls);
     }
 
     synchronized void createAndOpen() {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,7 @@ final class StoredCallRunner {
     private final OpenRequests requests;
     private final DurableSettings settings;
     private final ResultStore results;
+    private final LongSupplier clock;
     private final Map<String, PendingCall> pendingCalls;
     private final ResultPublication.Publisher publisher;
     private final ClientContext own;
@@ -71,12 +73,13 @@ final class StoredCallRunner {
      *
      * @param pendingCalls the requests without a result, by id
      */
-    StoredCallRunner(
-            CallServices services, ResultStore results, Map<String, PendingCall> pendingCalls) {
+    StoredCallRunner(CallQueues pair, Map<String, PendingCall> pendingCalls) {
+        CallServices services = pair.services;
         this.host = services.host();
         this.requests = services.requests();
         this.settings = host.settings().durable();
-        this.results = results;
+        this.results = pair.results;
+        this.clock = pair.clock;
         this.pendingCalls = pendingCalls;
         this.publisher = services.publisher();
         this.own = services.own();
@@ -240,7 +243,7 @@ final class StoredCallRunner {
     }
 
     private boolean isExpired(StoredCall call) {
-        return host.platform().clock().millis() - call.since() >= settings.lifetime().toMillis();
+        return clock.getAsLong() - call.since() >= settings.lifetime().toMillis();
     }
 
     private void postpone(PendingCall pending, String reason) {

@@ -122,7 +122,8 @@ class ClusterGuaranteeTest extends ThreeNodes {
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
-        assertThat(on("a").publish(KEPT).isKept()).isFalse();
+        nodes.advance(Duration.ofSeconds(20));
+        assertThat(on("a").publish(KEPT).durables()).containsExactly("billing");
     }
 
     @Test
@@ -148,8 +149,10 @@ class ClusterGuaranteeTest extends ThreeNodes {
         nodes = new SimulatedNodes(2, data).start("a", "b");
         listen("b", STORED);
         bind("b", "far");
+        // Both, or the survivor would adopt the name.
+        nodes.kill("a");
         nodes.kill("b");
-        nodes.start("b");
+        nodes.start("a", "b");
         assertThat(nodes.client("a").explain("q").receivers())
                 .extracting(Explanation.Receiver::id)
                 .containsExactlyInAnyOrder("billing", "far");

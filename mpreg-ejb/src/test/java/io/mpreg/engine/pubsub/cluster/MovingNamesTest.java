@@ -62,13 +62,13 @@ class MovingNamesTest extends ThreeNodes {
 
     @Test
     void aSubscriberOnAnotherNodeTakesTheNameOverButAnotherOwnerDoesNot() {
-        Heard first = listen("a", NAME.credit(2));
+        Heard first = new Heard(nodes.remoteClient("a").topics(), NAME.credit(2));
         publish("c", "q", 0, 5);
         settle();
         new Heard(nodes.node("c").client("other", Codecs.plain()).topics(), NAME);
         settle();
         assertThat(first.subscription.ended()).isNotDone();
-        Heard second = listen("b", NAME);
+        Heard second = new Heard(nodes.remoteClient("b").topics(), NAME);
         settle();
         assertThatThrownBy(() -> nodes.await(first.subscription.ended()))
                 .hasMessageContaining("taken over");
@@ -107,13 +107,13 @@ class MovingNamesTest extends ThreeNodes {
         nodes.close();
         nodes = new SimulatedNodes(2, data).start("a", "b");
         SubscriptionSpec spec = NAME.persistent(true);
-        listen("a", spec).subscription.close();
+        new Heard(nodes.remoteClient("a").topics(), spec).subscription.close();
         List<String> texts = numbers(0, 20).stream().map(n -> n + "x".repeat(20_000)).toList();
         texts.forEach(text -> on("a").publish("q", text));
         for (String node : List.of("b", "a", "b")) {
             // A listener of batches does not block, so that virtual time cannot outrun the disks.
             BatchedListener idle = batch -> {};
-            on(node).subscribe(spec.credit(0), Payload.class, idle);
+            nodes.remoteClient(node).topics().subscribe(spec.credit(0), Payload.class, idle);
             Awaitility.await()
                     .pollInSameThread()
                     .atMost(Duration.ofMinutes(1))
@@ -127,7 +127,9 @@ class MovingNamesTest extends ThreeNodes {
         nodes.kill("b");
         nodes.start("b");
         List<String> heard = new ArrayList<>();
-        on("b").<String>subscribe(spec, String.class, message -> heard.add(message.body()));
+        nodes.remoteClient("b")
+                .topics()
+                .<String>subscribe(spec, String.class, message -> heard.add(message.body()));
         settle();
         assertThat(heard).isEqualTo(texts);
     }

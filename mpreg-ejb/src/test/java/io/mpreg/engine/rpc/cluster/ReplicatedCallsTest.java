@@ -116,6 +116,23 @@ class ReplicatedCallsTest {
     }
 
     @Test
+    void requestsDoNotExpireBecauseClocksDiffer() {
+        List<String> all = List.of("a", "b", "c");
+        all.forEach(
+                id ->
+                        nodes.start(
+                                nodes.network()
+                                        .group(id)
+                                        .clockOffset(Duration.ofDays(-2L * all.indexOf(id)))));
+        nodes.advance(Duration.ofMillis(100));
+        all.forEach(id -> nodes.await(on(id).submitAsync(request(id))));
+        nodes.advance(Duration.ofSeconds(1));
+        provide("a");
+        nodes.advance(Duration.ofSeconds(10));
+        assertThat(runs).containsExactlyInAnyOrderElementsOf(all);
+    }
+
+    @Test
     void tooFewNodesRefuseAndSayWhy() {
         nodes.start("a", "b");
         assertThatThrownBy(() -> nodes.await(on("b").submitAsync(request("x"))))

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.cluster.protocol;
 
 import io.mpreg.engine.cache.spi.CacheMessageClass;
+import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.time.VectorClock;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,18 @@ public sealed interface PeerMessage {
      *
      * @param previous the number of the message before it; 0 for none
      * @param sequence the sender's message number in the region; 0 if it does not have the region
-     * @param by the selector: KEY, PATTERN, TAG or DEPENDENCY
+     * @param by the selector: KEY, PATTERN, TAG, DEPENDENCY or {@link #COPY}
      */
     record Invalidate(String region, long previous, long sequence, String by, String value)
             implements PeerMessage {
+        /** The selector of a key, unless an atomic operation of the receiver wrote its entry. */
+        public static final String COPY = "COPY";
+
+        public Invalidation invalidation() {
+            return new Invalidation(
+                    by.equals(COPY) ? Invalidation.By.KEY : Invalidation.By.valueOf(by), value);
+        }
+
         @Override
         public CacheMessageClass kind() {
             return CacheMessageClass.INVALIDATION;

@@ -10,8 +10,12 @@ import java.util.Comparator;
  *
  * @param attached whether it has a listener
  * @param time the hybrid clock when a subscriber came or the node adopted it; 0 after a restart
+ * @param inProcess whether its listener is an application in the node's JVM
+ * @param perNode whether that application has listened on several nodes at once, so that each node
+ *     keeps its copy
  */
-public record NameClaim(boolean attached, long time, String node) {
+public record NameClaim(
+        boolean attached, long time, String node, boolean inProcess, boolean perNode) {
     public static final String KIND = "durable";
 
     private static final Comparator<NameClaim> ORDER =
@@ -20,11 +24,25 @@ public record NameClaim(boolean attached, long time, String node) {
                     .thenComparing(NameClaim::node);
 
     public static NameClaim read(BinaryReader in) {
-        return new NameClaim(in.octet() != 0, in.number(), in.text());
+        return new NameClaim(
+                in.octet() != 0, in.number(), in.text(), in.octet() != 0, in.octet() != 0);
     }
 
     public void write(BinaryWriter out) {
-        out.octet(attached ? 1 : 0).number(time).text(node);
+        out.octet(attached ? 1 : 0)
+                .number(time)
+                .text(node)
+                .octet(inProcess ? 1 : 0)
+                .octet(perNode ? 1 : 0);
+    }
+
+    /** Returns whether this copy stays on its node in spite of another. */
+    public boolean staysBeside(NameClaim other) {
+        return perNode || (other.perNode && (inProcess || time == 0));
+    }
+
+    public NameClaim asPerNode() {
+        return new NameClaim(attached, time, node, inProcess, true);
     }
 
     public boolean beats(NameClaim other) {
