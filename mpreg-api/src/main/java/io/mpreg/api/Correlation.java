@@ -87,7 +87,7 @@ public final class Correlation {
     /**
      * Returns the thread's correlation id and trace context, for {@link #enter} on another thread.
      *
-     * @since 0.2
+     * @since 0.1
      */
     public static @Nullable Object capture() {
         return CURRENT.get()[0];

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param until the latest timestamp, inclusive
  * @param limit the size of a page, at least 1; a node returns at most {@value #MAX_LIMIT} events
  * @param cursor the cursor of the previous page
- * @since 0.2
+ * @since 0.1
  */
 public record EventQuery(
         Optional<MpregSystem> system,

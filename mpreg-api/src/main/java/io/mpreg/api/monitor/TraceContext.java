@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param traceparent the value of the header {@code traceparent}
  * @param tracestate the value of the header {@code tracestate}; empty if there is none. One of more
  *     than 512 characters is dropped
- * @since 0.2
+ * @since 0.1
  */
 public record TraceContext(String traceparent, String tracestate) {
 

@@ -51,7 +51,7 @@ public record QueueBinding(
     /**
      * Returns a copy with a guarantee.
      *
-     * @since 0.2
+     * @since 0.1
      */
     public QueueBinding guarantee(Guarantee value) {
         return new QueueBinding(queue, patterns, priority, weight, enabled, Optional.of(value));

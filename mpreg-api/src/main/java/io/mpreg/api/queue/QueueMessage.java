@@ -426,7 +426,7 @@ public record QueueMessage(
     /**
      * Returns a copy that is parked, or refused, while its queue has no owner.
      *
-     * @since 0.2
+     * @since 0.1
      */
     public QueueMessage park(boolean value) {
         return new QueueMessage(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable.
  *
- * @since 0.2
+ * @since 0.1
  */
 public final class TraceScope {
 

@@ -8,6 +8,8 @@ import java.util.TreeMap;
  * set their number and the first one.
  */
 public final class SeedRun {
+private static final int USUAL = 300;
+
     private final Map<String, Long> totals = new TreeMap<>();
 
     private SeedRun() {}
@@ -22,14 +24,14 @@ public final class SeedRun {
      * seed.
      */
     public static Map<String, Long> all(String name, Scenario scenario) {
-        return all(name, 300, scenario);
+        return all(name, USUAL, scenario);
     }
 
-    /** Runs a scenario with another default number of seeds. */
+    /** Runs a scenario that is costlier: {@code preset} seeds for every 300 of the others. */
     public static Map<String, Long> all(String name, int preset, Scenario scenario) {
         SeedRun report = new SeedRun();
         long first = Long.getLong("seed", 1);
-        int seeds = Integer.getInteger("seeds", preset);
+        int seeds = (int) Math.max(1, Long.getLong("seeds", USUAL) * preset / USUAL);
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 scenario.run(seed, report);
