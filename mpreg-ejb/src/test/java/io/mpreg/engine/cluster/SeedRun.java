@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * set their number and the first one.
  */
 public final class SeedRun {
-private static final int USUAL = 300;
+    private static final int USUAL = 300;
 
     private final Map<String, Long> totals = new TreeMap<>();
 

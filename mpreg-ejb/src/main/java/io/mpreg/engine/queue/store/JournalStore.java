@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Stores queues in their own journal. Its records are queue definitions, messages, the states of an
