@@ -29,6 +29,9 @@ const EVER_MS = 36_500 * 86_400_000;
 const MAX_ID_LENGTH = 256;
 /** Operations that carry a correlation id. */
 const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|cache\..+)$/;
+/** Operations that finish work of their own connection. */
+const BOUND = /^(queue\.(ack|nack|extend)|rpc\.(return|progress|cancel))$/;
+const DRAIN_POLL_MS = 20;
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
@@ -289,6 +292,9 @@ export class Mpreg {
   #options;
   #socket = null;
   #state = "connecting";
+  /** Whether the node of this connection stops, and whether {@link BOUND} operations still go to it. */
+  #leaving = false;
+  #finishing = false;
   #ids = 0;
   #attempts = 0;
   /** Consecutive handshakes that the node has refused. */
@@ -1065,7 +1071,8 @@ export class Mpreg {
   async #opened(socket) {
     try {
       this.#frameBytes = Infinity;
-      const hello = await this.#ask("hello", { client: this.#options.client }, this.#options.timeoutMs, true);
+      const greeting = { client: this.#options.client, features: ["leaving"] };
+      const hello = await this.#ask("hello", greeting, this.#options.timeoutMs, true);
       this.#frameBytes = hello.limits?.frameBytes ?? Infinity;
       await this.#restore();
     } catch (failure) {
@@ -1075,7 +1082,7 @@ export class Mpreg {
       }
       return;
     }
-    if (this.#socket !== socket) {
+    if (this.#socket !== socket || this.#leaving) {
       return;
     }
     this.#attempts = 0;
@@ -1120,11 +1127,35 @@ export class Mpreg {
     this.#providers.set(reply.provider, provided);
   }
 
+  /* New requests wait for the next connection, and this one ends after its last reply. */
+  #leave() {
+    const socket = this.#socket;
+    const drain = () => {
+      if (this.#socket !== socket) {
+        return;
+      }
+      const open = [...this.#requests.values()].filter((request) => request.sent);
+      this.#finishing = open.some((request) => !BOUND.test(request.op));
+      if (open.length > 0) {
+        after(DRAIN_POLL_MS, drain);
+      } else {
+        this.#lost(socket, 1001, "the node is leaving");
+        socket.close(1000, "");
+      }
+    };
+    this.#leaving = true;
+    this.#finishing = true;
+    this.#change("connecting");
+    after(DRAIN_POLL_MS, drain);
+  }
+
   #lost(socket, code, reason) {
     if (this.#socket !== socket) {
       return;
     }
     this.#socket = null;
+    this.#leaving = false;
+    this.#finishing = false;
     this.#lastFailure = reason || (code === 1006 ? "it cannot be reached, or refuses the handshake" : `closed with ${code}`);
     this.#stopHeartbeat();
     this.#outgoing = [];
@@ -1204,7 +1235,7 @@ export class Mpreg {
       }
       const request = { id, op, fields, timeoutMs, resolve, reject, placed, sent: false, timer: () => {} };
       this.#requests.set(id, request);
-      if (this.#state === "connected" || own) {
+      if (this.#state === "connected" || own || (this.#finishing && BOUND.test(op))) {
         this.#post(request);
       } else {
         const patience = this.#options.patienceMs;
@@ -1331,6 +1362,8 @@ export class Mpreg {
       case "rpc.cancelled":
         this.#running.get(frame.invocation)?.abort();
         return undefined;
+      case "node.leaving":
+        return this.#socket && this.#leave();
       case "error":
         console.warn(`MPREG: the node refuses a frame: ${frame.message}`);
         return undefined;

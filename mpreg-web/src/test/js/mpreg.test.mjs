@@ -651,3 +651,18 @@ test("reads and changes the federation", async () => {
   await mpreg.federationBreaker("us", "OPEN");
   assert.equal(it.of("federation.breaker")[0].action, "OPEN");
 });
+
+test("leaves a stopping node without a failed request", async () => {
+  const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
+  const mpreg = await it.connect();
+  assert.deepEqual(it.seen[0].features, ["leaving"]);
+  const first = mpreg.send("q", 1);
+  it.last().push({ op: "node.leaving" });
+  await new Promise((resolve) => mpreg.onState(resolve));
+  const second = mpreg.send("q", 2);
+  await mpreg.request("queue.ack", { delivery: "d" });
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  assert.equal(it.sockets.length, 1);
+  it.last().push({ op: "ok", id: it.of("queue.send")[0].id, via: 0 });
+  assert.deepEqual([(await first).via, (await second).via], [0, 1]);
+});

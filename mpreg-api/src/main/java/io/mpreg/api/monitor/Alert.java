@@ -9,9 +9,9 @@ import java.util.Locale;
  * @param id the same from the alert's start until it is resolved
  * @param type the last segment of its topic, such as {@code queue_age}
  * @param severity the highest threshold reached
- * @param subjectKind {@code system}, {@code queue}, {@code link}, {@code node} or {@code
- *     transactions}
- * @param subject the name of the system, queue, other cluster or node
+ * @param subjectKind {@code system}, {@code queue}, {@code link}, {@code replicas}, {@code node} or
+ *     {@code transactions}
+ * @param subject the name of the system, queue, other cluster, replica group or node
  * @param message a sentence with the subject, the value and the start
  * @param value the latest value: seconds, a share from 0 to 1, or a count
  * @param threshold the threshold of the severity, in the same unit

@@ -30,6 +30,18 @@ public enum AlertType {
             60,
             "The link to cluster '{subject}' has been down for {value}"),
     MEMBER_MISSING("node", Unit.SECONDS, 5, 60, "Member '{subject}' has been missing for {value}"),
+    LEADER_MISSING(
+            "replicas",
+            Unit.SECONDS,
+            10,
+            60,
+            "Replica group {subject} has had no leader for {value}"),
+    REPLICA_MISSING(
+            "replicas",
+            Unit.SECONDS,
+            60,
+            900,
+            "A replica of group {subject} has been missing or behind for {value}"),
     STORAGE(
             "node",
             Unit.SHARE,
@@ -78,7 +90,10 @@ public enum AlertType {
      * Returns whether a value that has raised an alert means that a part of the service is gone.
      */
     boolean isOutage(double value) {
-        return this == LINK_DOWN || this == MEMBER_MISSING || (this == STORAGE && value >= 1);
+        return this == LINK_DOWN
+                || this == MEMBER_MISSING
+                || this == LEADER_MISSING
+                || (this == STORAGE && value >= 1);
     }
 
     String sentence(String subject, double value) {

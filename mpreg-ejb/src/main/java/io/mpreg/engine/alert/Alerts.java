@@ -6,9 +6,11 @@ import io.mpreg.engine.time.UlidSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -70,17 +72,26 @@ public final class Alerts {
 
     /** Adds a source that says for each other cluster whether its link is up. */
     public void watchLinks(Supplier<Map<String, Boolean>> links) {
-        Map<String, Long> downSince = new HashMap<>();
+        watchDuration(
+                AlertType.LINK_DOWN,
+                () ->
+                        links.get().entrySet().stream()
+                                .filter(link -> !link.getValue())
+                                .map(Map.Entry::getKey)
+                                .toList());
+    }
+
+    /** Adds a source of subjects with a fault. The value is the time since it first named them. */
+    public void watchDuration(AlertType type, Supplier<List<String>> faulty) {
+        Map<String, Long> starts = new HashMap<>();
         watch(
                 readings -> {
                     long now = clock.nanos();
-                    Map<String, Boolean> states = links.get();
-                    states.keySet().forEach(cluster -> downSince.putIfAbsent(cluster, now));
-                    downSince.keySet().removeIf(cluster -> states.getOrDefault(cluster, true));
-                    downSince.forEach(
-                            (cluster, since) ->
-                                    readings.add(
-                                            AlertType.LINK_DOWN, cluster, (now - since) / 1e9));
+                    Set<String> subjects = new HashSet<>(faulty.get());
+                    starts.keySet().retainAll(subjects);
+                    subjects.forEach(subject -> starts.putIfAbsent(subject, now));
+                    starts.forEach(
+                            (subject, since) -> readings.add(type, subject, (now - since) / 1e9));
                 });
     }
 

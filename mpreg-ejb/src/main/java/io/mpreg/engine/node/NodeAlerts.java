@@ -53,6 +53,8 @@ final class NodeAlerts implements AutoCloseable {
         Alerts alerts = systems.monitor().alerts();
         alerts.watch(this::measureQueues);
         alerts.watch(this::measureNode);
+        alerts.watchDuration(AlertType.LEADER_MISSING, systems.replicas()::leaderless);
+        alerts.watchDuration(AlertType.REPLICA_MISSING, systems.replicas()::incomplete);
         alerts.reportTo(this::report);
         for (Alert.Severity severity : Alert.Severity.values()) {
             systems.metrics()

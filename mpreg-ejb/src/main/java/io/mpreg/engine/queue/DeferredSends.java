@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.live.AtomicSends;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
@@ -118,7 +119,7 @@ public final class DeferredSends {
 
     /** Checks a send as a client's queue API does, and reserves its room. */
     public Reservation reserve(ClientContext context, String queue, QueueMessage message) {
-        String destination = client(context).checkSend(queue, message);
+        String destination = client(context).sends.checkSend(queue, message);
         return reserveCopy(destination, entry(destination, queue, Optional.empty(), message));
     }
 
@@ -145,7 +146,7 @@ public final class DeferredSends {
      * chooses.
      */
     public List<String> route(ClientContext context, QueueMessage message, SendStrategy strategy) {
-        return client(context).checkSendVia(message, strategy);
+        return client(context).sends.checkSendVia(message, strategy);
     }
 
     /* The node's own queues do not depend on a default that is meant for applications. */

@@ -1,9 +1,6 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.api.Correlation;
-import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
@@ -21,29 +18,22 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.cluster.ClusterQueues;
-import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.DeliveryTerms;
-import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
@@ -56,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +63,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     private final TopicSender topicSending;
     final ClientContext context;
     private final Permissions permissions;
-    private final SendOptions options;
-    private final @Nullable ExportedSends exported;
+    final ClientSends sends;
     final Completions completions;
     private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
 
@@ -87,20 +75,18 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
             ClientContext context,
             boolean autoCreate) {
         this.engine = engine;
-        this.exported = engine.exported();
-        this.options =
-                new SendOptions(
-                        autoCreate && shared.settings.autoCreate(), context.permissions(), false);
         this.shared = shared;
         this.topicSending = topicSending;
         this.context = context;
         this.permissions = context.permissions();
         this.completions = new Completions(context.callbacks(), shared.batches);
+        this.sends =
+                new ClientSends(engine, shared, topicSending, context, completions, autoCreate);
     }
 
     /** Creates another client for the same caller. */
     LocalQueues(LocalQueues like) {
-        this(like.engine, like.shared, like.topicSending, like.context, like.options.creates());
+        this(like.engine, like.shared, like.topicSending, like.context, like.sends.creates());
     }
 
     @Override
@@ -233,35 +219,13 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     }
 
     @Override
-    public SendReceipt send(String queue, QueueMessage given) {
-        QueueMessage message = withDefaults(given);
-        authorizeSend(queue);
-        RefusedStage<SendReceipt> refused = refusal(queue, message);
-        if (refused != null) {
-            throw StoreWait.withCallerTrace(refused.refusal());
-        }
-        CompletableFuture<SendReceipt> outcome;
-        try {
-            outcome = begin(queue, message, true);
-        } catch (MpregLimitException e) {
-            throw StoreWait.withCallerTrace(e);
-        }
-        return engine.await(outcome);
+    public SendReceipt send(String queue, QueueMessage message) {
+        return sends.send(queue, message);
     }
 
     @Override
-    public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage given) {
-        QueueMessage message = withDefaults(given);
-        try {
-            authorizeSend(queue);
-            RefusedStage<SendReceipt> refused = refusal(queue, message);
-            if (refused != null) {
-                return refused;
-            }
-            return completions.forApplication(begin(queue, message, false));
-        } catch (MpregException e) {
-            return new RefusedStage<>(e);
-        }
+    public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
+        return sends.sendAsync(queue, message);
     }
 
     @Override
@@ -271,22 +235,13 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
-        topicSending.awaitBindings(topic);
-        CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
-        if (!outcome.isDone()) {
-            shared.store.drive();
-        }
-        return engine.await(outcome);
+        return sends.sendVia(topic, message, strategy);
     }
 
     @Override
     public CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
-        try {
-            return completions.forApplication(route(topic, message, strategy));
-        } catch (MpregException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return sends.sendViaAsync(topic, message, strategy);
     }
 
     @Override
@@ -383,7 +338,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     Redrive redriving(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         if (spec.to().isPresent()) {
             // The letters become readable in the other queue.
-            authorizeSend(spec.to().get());
+            sends.authorizeSend(spec.to().get());
             permissions.authorizeRead(Action.BROWSE, queue);
         }
         return new DeadLetterAdmin(engine, own(queue)).redrive(spec, causes);
@@ -422,152 +377,9 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
                 permissions.usesQueue(queue));
     }
 
-    private void authorizeSend(String queue) {
-        admit(queue);
-        permissions.authorize(Action.SEND, queue);
-    }
-
     LiveQueue readable(String queue) {
         permissions.authorizeRead(Action.BROWSE, queue);
         return engine.get(queue);
-    }
-
-    private @Nullable RefusedStage<SendReceipt> refusal(String name, QueueMessage message) {
-        LiveQueue known = engine.find(name);
-        return known == null
-                        || known.isLeaving()
-                        || (exported != null
-                                && message.headers().get(UnifiedMessage.TARGET_CLUSTER).isPresent())
-                ? null
-                : known.writer().refusal(message.guarantee());
-    }
-
-    /*
-     * Starts a send that has passed the gate and the early capacity check.
-     */
-    private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
-        DeliveryTerms terms = SendTerms.of(message, shared);
-        QueueSend send =
-                new QueueSend(
-                        id(message),
-                        content(message.topic(), message),
-                        terms,
-                        message.timeToLive().isPresent());
-        String destination = destination(name, message);
-        if (exported != null && !destination.equals(name)) {
-            return exported.send(
-                    destination,
-                    name,
-                    Optional.empty(),
-                    message.messageId(send.id()),
-                    send.content());
-        }
-        return engine.send(
-                name,
-                send,
-                message.park() ? new SendOptions(options.creates(), permissions, true) : options,
-                drive);
-    }
-
-    /* The node's own messages do not depend on a default that is meant for applications. */
-    private QueueMessage withDefaults(QueueMessage message) {
-        if (context.caller().origin() == Caller.Origin.NODE) {
-            return message;
-        }
-        QueueMessage complete = shared.settings.sends().applyTo(message);
-        return exported == null ? complete : exported.port().arriving(context.caller(), complete);
-    }
-
-    /* Returns the queue itself, or the link queue for its cluster. */
-    private String destination(String queue, QueueMessage message) {
-        return exported == null ? queue : exported.destination(context.caller(), queue, message);
-    }
-
-    private CompletableFuture<RoutedReceipt> route(
-            String topic, QueueMessage message, SendStrategy strategy) {
-        permissions.authorize(Action.SEND, topic);
-        DeliveryTerms terms = SendTerms.of(withDefaults(message), shared);
-        MessageContent content = content(Optional.of(topic), message);
-        Ulid id = id(message);
-        return exported == null
-                ? routeHere(topic, message, strategy, terms, content, id)
-                : exported.route(
-                        context.caller(),
-                        strategy,
-                        message.messageId(id),
-                        content,
-                        () -> routeHere(topic, message, strategy, terms, content, id));
-    }
-
-    private CompletableFuture<RoutedReceipt> routeHere(
-            String topic,
-            QueueMessage message,
-            SendStrategy strategy,
-            DeliveryTerms terms,
-            MessageContent content,
-            Ulid id) {
-        boolean ownLife = message.timeToLive().isPresent();
-        return topicSending.send(
-                TopicName.of(topic),
-                strategy,
-                content,
-                id,
-                (queue, guarantee) -> {
-                    permissions.authorizeUnlessDenied(Action.SEND, queue);
-                    DeliveryTerms bound =
-                            guarantee.isEmpty() || message.guaranteeSet()
-                                    ? terms
-                                    : SendTerms.of(message.guarantee(guarantee.get()), shared);
-                    return engine.send(
-                            queue,
-                            new QueueSend(id, content, bound, ownLife),
-                            message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
-                            false);
-                });
-    }
-
-    /**
-     * Makes the checks of a send, creates the queue if the send would, and returns its name or that
-     * of a link queue.
-     */
-    String checkSend(String queue, QueueMessage message) {
-        authorizeSend(queue);
-        SendTerms.of(message, shared);
-        content(message.topic(), message);
-        String destination = destination(queue, message);
-        engine.require(destination, permissions);
-        return destination;
-    }
-
-    /** Makes the checks of a send on the message's topic, and returns the chosen queues. */
-    List<String> checkSendVia(QueueMessage message, SendStrategy strategy) {
-        String topic = message.topic().orElseThrow();
-        permissions.authorize(Action.SEND, topic);
-        SendTerms.of(message, shared);
-        MessageContent content = content(message.topic(), message);
-        Supplier<List<String>> here =
-                () ->
-                        topicSending.choose(
-                                TopicName.of(topic), strategy, content, id(message), permissions);
-        return exported == null
-                ? here.get()
-                : exported.choose(context.caller(), strategy, content, here);
-    }
-
-    private Ulid id(QueueMessage message) {
-        return message.messageId().orElseGet(shared.ulids::next);
-    }
-
-    private MessageContent content(Optional<String> topic, QueueMessage message) {
-        if (topic.isPresent()) {
-            context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
-            // Consumers take the topic for the message's origin, also after a direct send.
-            permissions.authorizeUnlessDenied(Action.SEND, topic.get());
-        }
-        Headers headers =
-                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(message.headers()));
-        context.gate().admitHeaders(context.caller(), headers);
-        return new MessageContent(topic, headers, context.encode(message.payload()));
     }
 
     private static int atLeastOne(int limit) {

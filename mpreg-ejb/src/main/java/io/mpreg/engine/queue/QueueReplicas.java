@@ -3,12 +3,15 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.ConsensusGroups;
+import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -42,6 +45,25 @@ public final class QueueReplicas implements AutoCloseable {
 
     public ReplicaClient client(Permissions permissions) {
         return new LocalReplicas(queues, permissions);
+    }
+
+    /** Returns the groups whose queues have no leader. */
+    public List<String> leaderless() {
+        return groups(group -> group.leader().isEmpty());
+    }
+
+    /** Returns the groups whose queues have fewer current replicas than they should. */
+    public List<String> incomplete() {
+        return groups(
+                group ->
+                        group.status().nodes().stream()
+                                        .filter(node -> !group.status().behind().contains(node))
+                                        .count()
+                                < group.status().size());
+    }
+
+    private List<String> groups(Predicate<GroupDirectory.KnownGroup> test) {
+        return queues.map(all -> all.groupsInUse(test)).orElse(List.of());
     }
 
     /** Hands over this node's leaderships. Its replicas follow until they are closed. */

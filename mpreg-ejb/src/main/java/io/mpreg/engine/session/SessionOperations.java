@@ -31,6 +31,8 @@ final class SessionOperations {
         if (session.isBinary()) {
             session.features(
                     Set.copyOf(fields.texts("features")), fields.integer("packFrom", 0, 0));
+        } else if (fields.texts("features").contains(Feature.LEAVING)) {
+            session.features(Set.of(Feature.LEAVING), 0);
         }
         List<@Nullable Object> reply = new ArrayList<>(Arrays.asList(greeting(session)));
         if (session.isBinary()) {

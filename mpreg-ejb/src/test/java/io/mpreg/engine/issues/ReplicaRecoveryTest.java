@@ -3,6 +3,7 @@ package io.mpreg.engine.issues;
 import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -111,5 +112,24 @@ class ReplicaRecoveryTest {
         long[] refs = LongStream.range(Attachment.ref(1, 0), Attachment.ref(1, 70)).toArray();
         assertThat(log.readFirst(refs, large)).hasSize(33);
         assertThat(log.readFirst(refs, Long.MAX_VALUE)).hasSize(64);
+    }
+
+    @Test
+    void mergedDeduplicationKeysSurviveAnElection() {
+        try (ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c", "d")) {
+            lab.nodes.network().isolate("d");
+            lab.advance(8_000);
+            lab.queues("a").create(QueueSpec.builder(QUEUE).replicas(3).build());
+            QueueMessage once = QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("k");
+            lab.nodes.await(lab.queues("d").sendAsync(QUEUE, once));
+            lab.queues("d").consume(QUEUE, Integer.class, one -> one.ack());
+            lab.advance(500);
+            lab.nodes.network().heal();
+            lab.advance(15_000);
+
+            lab.kill(lab.leader());
+            assertThat(lab.nodes.await(lab.queues(lab.leader()).sendAsync(QUEUE, once)).duplicate())
+                    .isTrue();
+        }
     }
 }

@@ -2,6 +2,10 @@ package io.mpreg.bench.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +44,7 @@ class MixedClusterIT {
 
     @Test
     @Timeout(400)
-    void callsAndTopicsCrossInBothDirectionsUntilOneLeaves() throws Exception {
+    void allSystemsCrossInBothDirectionsUntilOneLeaves() throws Exception {
         List<NodeSpec> specs =
                 ClusterSpecs.of(
                         servers,
@@ -97,6 +102,54 @@ class MixedClusterIT {
                     .isEqualTo(large.length());
             here.topics().publish("news", from.node());
             assertThat(heard.get(1, TimeUnit.MINUTES)).isEqualTo(from.node());
+            shareQueue(here, there, from.node(), to.node());
+            shareRegion(here.cache(to.node()), there.cache(to.node()));
+        }
+    }
+
+    private static void shareQueue(
+            RemoteMpregClient here, RemoteMpregClient there, String guest, String owner)
+            throws Exception {
+        String queue = "jobs." + owner;
+        there.queues().create(QueueSpec.builder(queue).build());
+        await("the queue is known", () -> here.queues().list().contains(queue));
+        assertThat(here.queues().info(queue).orElseThrow().leader()).contains(owner);
+
+        CompletableFuture<String> done = new CompletableFuture<>();
+        here.queues()
+                .consume(
+                        queue,
+                        String.class,
+                        job -> job.ack().thenRun(() -> done.complete(job.body())));
+        here.queues().send(queue, QueueMessage.of("print").correlationId(queue));
+        assertThat(done.get(1, TimeUnit.MINUTES)).isEqualTo("print");
+        await(
+                "the timeline covers both nodes",
+                () ->
+                        there.monitor().timelineOfCorrelation(queue).stream()
+                                .map(MonitorEvent::node)
+                                .toList()
+                                .containsAll(List.of(guest, owner)));
+    }
+
+    private static void shareRegion(CacheClient here, CacheClient there) throws Exception {
+        // A node may empty a region while the members agree on it.
+        await(
+                "the entry is stored",
+                () -> there.put("price", 1).stored() && there.contains("price"));
+        await(
+                "the invalidation has arrived",
+                () -> {
+                    here.invalidate("price");
+                    return !there.contains("price");
+                });
+    }
+
+    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!condition.getAsBoolean()) {
+            assertThat(end - System.nanoTime()).as("time left until %s", what).isPositive();
+            TimeUnit.MILLISECONDS.sleep(50);
         }
     }
 

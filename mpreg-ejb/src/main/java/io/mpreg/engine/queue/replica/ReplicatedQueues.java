@@ -11,6 +11,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.ConsensusGroups;
+import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +109,15 @@ public final class ReplicatedQueues implements QueueReplication {
 
     Optional<String> groupOf(String queue) {
         return Optional.ofNullable(names.group(queue));
+    }
+
+    /** Returns the ids of the groups that pass a test and hold a queue. */
+    public List<String> groupsInUse(Predicate<GroupDirectory.KnownGroup> test) {
+        return groups.directory().all().stream()
+                .filter(test)
+                .map(group -> group.status().id())
+                .filter(id -> !queuesOf(id).isEmpty())
+                .toList();
     }
 
     List<String> queuesOf(String group) {

@@ -307,6 +307,13 @@ final class ReplicatedStore implements QueueStore {
     }
 
     @Override
+    public synchronized void putMarks(List<StoredMark> marks) {
+        if (!sealed) {
+            marks.forEach(mark -> batch(false).mark(shifted(mark, offset)));
+        }
+    }
+
+    @Override
     public void acknowledged(long ref, ConsumerName receiver, Durability level, Progress progress) {
         change(ref, StoredCopies.FRESH.acknowledged(receiver), progress);
     }

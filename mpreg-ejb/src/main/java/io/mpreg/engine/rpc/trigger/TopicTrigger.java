@@ -35,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,11 +51,6 @@ final class TopicTrigger implements StoringListener {
     private static final String COMMAND = "call";
     private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
     private static final int MAX_PAUSE_S = 60;
-
-    /**
-     * The memory for retries of messages whose publishers were refused, and so will repeat them.
-     */
-    private static final long MAX_RETRY_BYTES = 16 << 20;
 
     /** Errors that a retry cannot resolve. */
     private static final Set<ErrorCode> PERMANENT =
@@ -77,7 +71,6 @@ final class TopicTrigger implements StoringListener {
     private final FunctionFailureLog lost;
     private final CircleGuard circles;
     private final boolean prompt;
-    private final AtomicLong retryBytes = new AtomicLong();
 
     /** The context of the latest publisher, because compiling permissions is costly. */
     private volatile @Nullable ClientContext lastCaller;
@@ -221,16 +214,18 @@ final class TopicTrigger implements StoringListener {
             }
         }
         host.requestMemory().release(MessageWeight.of(next));
-        onWorker(() -> call(next));
+        onWorker(() -> call(next), () -> triggers.countLost(1));
     }
 
     /* A full pool must cost neither the message nor its slot. */
-    private void onWorker(Runnable task) {
+    private void onWorker(Runnable task, Runnable abandoned) {
         try {
             host.platform().workers().execute(task);
         } catch (RejectedExecutionException busy) {
-            if (!isClosed()) {
-                host.platform().timers().schedule(BUSY_PAUSE, () -> onWorker(task));
+            if (isClosed()) {
+                abandoned.run();
+            } else {
+                host.platform().timers().schedule(BUSY_PAUSE, () -> onWorker(task, abandoned));
             }
         }
     }
@@ -268,31 +263,54 @@ final class TopicTrigger implements StoringListener {
 
     /**
      * Stores the call. The publisher hears of a refusal that its repetition can resolve. A function
-     * does not, because its own call may hold the room that this one needs.
+     * does so only without memory for a retry, because its own call may hold the room that this one
+     * needs.
      */
     @Override
     public CompletionStage<?> store(UnifiedMessage message) {
         if (circles.stops(message)) {
             return CompletableFuture.completedFuture("");
         }
-        return submit(message, 0)
+        return submit(message)
                 .exceptionally(
                         failure -> {
-                            MpregException why = OpenRequest.failure(failure);
-                            if (PERMANENT.contains(why.code())
-                                    || (why.code() == ErrorCode.LIMIT_REACHED
-                                            && isFromFunction(message))) {
-                                return "";
-                            }
-                            throw why;
+                            notStored(message, OpenRequest.failure(failure));
+                            return "";
                         });
+    }
+
+    /** Keeps the message for a retry if there is room, and throws what its publisher must hear. */
+    private void notStored(UnifiedMessage message, MpregException why) {
+        boolean fromFunction = isFromFunction(message);
+        boolean kept =
+                mayRetry(why)
+                        && triggers.retries().reserve(MessageWeight.of(message), fromFunction);
+        if (kept) {
+            retryLater(message, 0);
+        } else {
+            lost(message, why);
+        }
+        boolean taken = kept && fromFunction && why.code() == ErrorCode.LIMIT_REACHED;
+        if (!taken && !PERMANENT.contains(why.code())) {
+            throw why;
+        }
+    }
+
+    private boolean mayRetry(MpregException why) {
+        return !isClosed() && !PERMANENT.contains(why.code());
     }
 
     private static boolean isFromFunction(UnifiedMessage message) {
         return message.headers().values().containsKey(Headers.CHAIN);
     }
 
-    private CompletionStage<String> submit(UnifiedMessage message, int tries) {
+    private CompletionStage<String> submit(UnifiedMessage message) {
+        if (triggers.retries().isCongested() && !isFromFunction(message)) {
+            return CompletableFuture.failedFuture(
+                    MpregException.of(
+                            ErrorCode.LIMIT_REACHED,
+                            "messages from functions wait for room among the stored calls (mpreg.rpc.durable-calls); try again later"));
+        }
         Optional<ResultPublication> publication =
                 offer.spec()
                         .publishTo()
@@ -304,41 +322,40 @@ final class TopicTrigger implements StoringListener {
                                                 message,
                                                 provider,
                                                 resultHeaders(message)));
-        CompletableFuture<String> stored;
         try {
-            stored =
-                    triggers.durable()
-                            .submit(
-                                    request(message).requestId(id(message)),
-                                    caller(message),
-                                    publication);
+            return triggers.durable()
+                    .submit(request(message).requestId(id(message)), caller(message), publication);
         } catch (RuntimeException e) {
-            stored = CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(e);
         }
-        return stored.whenComplete(
-                (id, failure) -> {
-                    if (failure != null) {
-                        submitFailed(message, tries, OpenRequest.failure(failure));
-                    }
-                });
     }
 
-    private void submitFailed(UnifiedMessage message, int tries, MpregException failure) {
-        int weight = isFromFunction(message) ? 0 : MessageWeight.of(message);
-        if (isClosed()
-                || PERMANENT.contains(failure.code())
-                || (weight > 0 && retryBytes.get() > MAX_RETRY_BYTES)) {
-            lost(message, failure);
-            return;
-        }
-        retryBytes.addAndGet(weight);
-        Runnable retry =
-                () -> {
-                    retryBytes.addAndGet(-weight);
-                    var unused = submit(message, tries + 1);
-                };
+    private void retryLater(UnifiedMessage message, int tries) {
         long pause = Math.min(MAX_PAUSE_S, 1L << Math.min(tries, 10));
-        host.platform().timers().schedule(Duration.ofSeconds(pause), () -> onWorker(retry));
+        host.platform()
+                .timers()
+                .schedule(
+                        Duration.ofSeconds(pause),
+                        () -> onWorker(() -> retry(message, tries + 1), () -> release(message)));
+    }
+
+    private void retry(UnifiedMessage message, int tries) {
+        submit(message)
+                .whenComplete(
+                        (id, failure) -> {
+                            if (failure == null) {
+                                release(message);
+                            } else if (mayRetry(OpenRequest.failure(failure))) {
+                                retryLater(message, tries);
+                            } else {
+                                release(message);
+                                lost(message, OpenRequest.failure(failure));
+                            }
+                        });
+    }
+
+    private void release(UnifiedMessage message) {
+        triggers.retries().release(MessageWeight.of(message), isFromFunction(message));
     }
 
     /** Derives the request id from the message id, so that a redelivery causes no second call. */

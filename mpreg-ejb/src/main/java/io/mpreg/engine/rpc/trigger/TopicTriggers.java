@@ -60,6 +60,7 @@ public final class TopicTriggers {
     private final OpenRequests requests;
     private final Supplier<DurableCalls> durable;
     private final ClientContext own;
+    private final RetryMemory retries;
     private volatile @Nullable Function<ClientContext, TopicClient> topics;
     private volatile boolean enabled;
     private volatile int maxHops;
@@ -96,6 +97,7 @@ public final class TopicTriggers {
             ClientContext own) {
         this.own = own;
         this.host = host;
+        this.retries = new RetryMemory(host.requestMemory(), host.memory().limit());
         this.requests = requests;
         this.durable = durable;
         requests.callerTopics().connect(this::client);
@@ -118,6 +120,7 @@ public final class TopicTriggers {
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         registry.accept("rpc.triggers.lost", lost::sum);
         registry.accept("rpc.triggers.circles", circles::sum);
+        registry.accept("rpc.triggers.retryBytes", retries::bytes);
     }
 
     void countLost(int messages) {
@@ -144,6 +147,10 @@ public final class TopicTriggers {
         if (gone != null) {
             host.platform().workers().execute(() -> over(gone.trigger()));
         }
+    }
+
+    RetryMemory retries() {
+        return retries;
     }
 
     RpcHost host() {

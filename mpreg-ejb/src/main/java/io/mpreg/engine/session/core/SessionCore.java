@@ -330,7 +330,7 @@ public final class SessionCore {
     }
 
     /**
-     * Records the optional binary features that the client supports.
+     * Records the optional features that the client supports.
      *
      * @param packFrom minimum size of messages to compress; 0 disables compression
      */

@@ -1,20 +1,18 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.engine.queue.live.QueueArguments;
-import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.time.Deadlines;
 
 /** Validates the options of a send and turns them into the stored terms. */
-final class SendTerms {
+public final class SendTerms {
     private static final int MAX_TEXT_LENGTH = 1_000;
 
     private SendTerms() {}
 
-    static DeliveryTerms of(QueueMessage message, QueueContext shared) {
+    public static DeliveryTerms of(QueueMessage message, QueueContext shared) {
         if (message.requiredAcks() < 1) {
             throw MpregRequestException.field(
                     "requiredAcks", "it must be at least 1, was " + message.requiredAcks());
@@ -51,7 +49,7 @@ final class SendTerms {
                 .canonical();
     }
 
-    static void text(String field, String text) {
+    public static void text(String field, String text) {
         if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
             throw MpregRequestException.field(
                     field,

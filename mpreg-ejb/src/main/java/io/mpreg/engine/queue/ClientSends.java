@@ -1,0 +1,265 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.RoutedReceipt;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.spi.RefusedStage;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.gate.PrincipalHeader;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.live.Completions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.SendTerms;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sends of one client: their checks, and the choice between a queue of this cluster and a link
+ * queue.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class ClientSends {
+    private final QueueEngine engine;
+    private final QueueContext shared;
+    private final TopicSender topicSending;
+    private final ClientContext context;
+    private final Permissions permissions;
+    private final SendOptions options;
+    private final @Nullable ExportedSends exported;
+    private final Completions completions;
+
+    ClientSends(
+            QueueEngine engine,
+            QueueContext shared,
+            TopicSender topicSending,
+            ClientContext context,
+            Completions completions,
+            boolean autoCreate) {
+        this.engine = engine;
+        this.shared = shared;
+        this.topicSending = topicSending;
+        this.context = context;
+        this.permissions = context.permissions();
+        this.completions = completions;
+        this.exported = engine.exported();
+        this.options =
+                new SendOptions(
+                        autoCreate && shared.settings.autoCreate(), context.permissions(), false);
+    }
+
+    /** Returns whether a send creates a missing queue. */
+    boolean creates() {
+        return options.creates();
+    }
+
+    SendReceipt send(String queue, QueueMessage given) {
+        QueueMessage message = withDefaults(given);
+        authorizeSend(queue);
+        RefusedStage<SendReceipt> refused = refusal(queue, message);
+        if (refused != null) {
+            throw StoreWait.withCallerTrace(refused.refusal());
+        }
+        CompletableFuture<SendReceipt> outcome;
+        try {
+            outcome = begin(queue, message, true);
+        } catch (MpregLimitException e) {
+            throw StoreWait.withCallerTrace(e);
+        }
+        return engine.await(outcome);
+    }
+
+    CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage given) {
+        QueueMessage message = withDefaults(given);
+        try {
+            authorizeSend(queue);
+            RefusedStage<SendReceipt> refused = refusal(queue, message);
+            if (refused != null) {
+                return refused;
+            }
+            return completions.forApplication(begin(queue, message, false));
+        } catch (MpregException e) {
+            return new RefusedStage<>(e);
+        }
+    }
+
+    RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
+        topicSending.awaitBindings(topic);
+        CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
+        if (!outcome.isDone()) {
+            shared.store.drive();
+        }
+        return engine.await(outcome);
+    }
+
+    CompletionStage<RoutedReceipt> sendViaAsync(
+            String topic, QueueMessage message, SendStrategy strategy) {
+        try {
+            return completions.forApplication(route(topic, message, strategy));
+        } catch (MpregException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    void authorizeSend(String queue) {
+        context.gate().admitQueue(context.caller(), queue);
+        permissions.authorize(Action.SEND, queue);
+    }
+
+    private @Nullable RefusedStage<SendReceipt> refusal(String name, QueueMessage message) {
+        LiveQueue known = engine.find(name);
+        return known == null
+                        || known.isLeaving()
+                        || (exported != null
+                                && message.headers().get(UnifiedMessage.TARGET_CLUSTER).isPresent())
+                ? null
+                : known.writer().refusal(message.guarantee());
+    }
+
+    /*
+     * Starts a send that has passed the gate and the early capacity check.
+     */
+    private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
+        DeliveryTerms terms = SendTerms.of(message, shared);
+        QueueSend send =
+                new QueueSend(
+                        id(message),
+                        content(message.topic(), message),
+                        terms,
+                        message.timeToLive().isPresent());
+        String destination = destination(name, message);
+        if (exported != null && !destination.equals(name)) {
+            return exported.send(
+                    destination,
+                    name,
+                    Optional.empty(),
+                    message.messageId(send.id()),
+                    send.content());
+        }
+        return engine.send(
+                name,
+                send,
+                message.park() ? new SendOptions(options.creates(), permissions, true) : options,
+                drive);
+    }
+
+    /* The node's own messages do not depend on a default that is meant for applications. */
+    private QueueMessage withDefaults(QueueMessage message) {
+        if (context.caller().origin() == Caller.Origin.NODE) {
+            return message;
+        }
+        QueueMessage complete = shared.settings.sends().applyTo(message);
+        return exported == null ? complete : exported.port().arriving(context.caller(), complete);
+    }
+
+    /* Returns the queue itself, or the link queue for its cluster. */
+    private String destination(String queue, QueueMessage message) {
+        return exported == null ? queue : exported.destination(context.caller(), queue, message);
+    }
+
+    private CompletableFuture<RoutedReceipt> route(
+            String topic, QueueMessage message, SendStrategy strategy) {
+        permissions.authorize(Action.SEND, topic);
+        DeliveryTerms terms = SendTerms.of(withDefaults(message), shared);
+        MessageContent content = content(Optional.of(topic), message);
+        Ulid id = id(message);
+        return exported == null
+                ? routeHere(topic, message, strategy, terms, content, id)
+                : exported.route(
+                        context.caller(),
+                        strategy,
+                        message.messageId(id),
+                        content,
+                        () -> routeHere(topic, message, strategy, terms, content, id));
+    }
+
+    private CompletableFuture<RoutedReceipt> routeHere(
+            String topic,
+            QueueMessage message,
+            SendStrategy strategy,
+            DeliveryTerms terms,
+            MessageContent content,
+            Ulid id) {
+        boolean ownLife = message.timeToLive().isPresent();
+        return topicSending.send(
+                TopicName.of(topic),
+                strategy,
+                content,
+                id,
+                (queue, guarantee) -> {
+                    permissions.authorizeUnlessDenied(Action.SEND, queue);
+                    DeliveryTerms bound =
+                            guarantee.isEmpty() || message.guaranteeSet()
+                                    ? terms
+                                    : SendTerms.of(message.guarantee(guarantee.get()), shared);
+                    return engine.send(
+                            queue,
+                            new QueueSend(id, content, bound, ownLife),
+                            message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
+                            false);
+                });
+    }
+
+    /**
+     * Makes the checks of a send, creates the queue if the send would, and returns its name or that
+     * of a link queue.
+     */
+    String checkSend(String queue, QueueMessage message) {
+        authorizeSend(queue);
+        SendTerms.of(message, shared);
+        content(message.topic(), message);
+        String destination = destination(queue, message);
+        engine.require(destination, permissions);
+        return destination;
+    }
+
+    /** Makes the checks of a send on the message's topic, and returns the chosen queues. */
+    List<String> checkSendVia(QueueMessage message, SendStrategy strategy) {
+        String topic = message.topic().orElseThrow();
+        permissions.authorize(Action.SEND, topic);
+        SendTerms.of(message, shared);
+        MessageContent content = content(message.topic(), message);
+        Supplier<List<String>> here =
+                () ->
+                        topicSending.choose(
+                                TopicName.of(topic), strategy, content, id(message), permissions);
+        return exported == null
+                ? here.get()
+                : exported.choose(context.caller(), strategy, content, here);
+    }
+
+    private Ulid id(QueueMessage message) {
+        return message.messageId().orElseGet(shared.ulids::next);
+    }
+
+    private MessageContent content(Optional<String> topic, QueueMessage message) {
+        if (topic.isPresent()) {
+            context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
+            // Consumers take the topic for the message's origin, also after a direct send.
+            permissions.authorizeUnlessDenied(Action.SEND, topic.get());
+        }
+        Headers headers =
+                PrincipalHeader.ofLocal(context.caller(), Correlation.onto(message.headers()));
+        context.gate().admitHeaders(context.caller(), headers);
+        return new MessageContent(topic, headers, context.encode(message.payload()));
+    }
+}
