@@ -74,6 +74,11 @@ class ManualTest {
             List<Path> files =
                     all.filter(file -> file.toString().endsWith(suffix))
                             .filter(file -> !ROOT.relativize(file).toString().contains("target/"))
+                            .filter(
+                                    file ->
+                                            !ROOT.relativize(file)
+                                                    .toString()
+                                                    .contains("node_modules/"))
                             .toList();
             assertThat(files).isNotEmpty();
             return files;
