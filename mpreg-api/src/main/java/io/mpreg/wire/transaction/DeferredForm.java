@@ -190,6 +190,7 @@ public final class DeferredForm {
         message.topic().ifPresent(topic -> fields.put("topic", topic));
         message.dedupeId().ifPresent(key -> fields.put("dedupeId", key));
         message.orderingKey().ifPresent(key -> fields.put("orderingKey", key));
+        unlessDefault(fields, "park", message.park(), false);
         message.deliverAt().ifPresent(time -> fields.put("deliverAt", time.toString()));
         return (Payload) Objects.requireNonNull(message.payload());
     }
@@ -261,8 +262,7 @@ public final class DeferredForm {
                         ? Optional.of(fields.instant("deliverAt"))
                         : Optional.empty(),
                 Optional.empty(),
-                fields.has("guarantee"),
-                false);
+                fields.has("guarantee"), fields.flag("park", false));
     }
 
     private static Headers headers(Fields fields) {

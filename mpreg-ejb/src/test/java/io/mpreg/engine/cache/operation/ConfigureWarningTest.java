@@ -18,7 +18,7 @@ class ConfigureWarningTest {
         CacheClient cache = new CacheFixture().client("r");
         cache.put("k", 1);
         List<String> lines = new ArrayList<>();
-        Logger log = Logger.getLogger(RegionClient.class.getName());
+        Logger log = Logger.getLogger(RegionAdministration.class.getName());
         log.setFilter(line -> lines.add(new SimpleFormatter().formatMessage(line)));
         try {
             assertThat(cache.configure(RegionSpec.defaults())).isFalse();
