@@ -2,10 +2,12 @@ package io.mpreg.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.ejb.session.User;
 import io.mpreg.engine.gate.RoleNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -17,8 +19,10 @@ class DescriptorTest {
 
     @Test
     void declaresTheRolesOfTheNode() throws IOException {
+        List<String> roles = new ArrayList<>(RoleNames.ALL);
+        roles.add(User.FEDERATION_ROLE);
         for (String file : List.of(WEB_XML, "../mpreg-ear/pom.xml")) {
-            assertThat(values(file, "role-name")).as(file).hasSameElementsAs(RoleNames.ALL);
+            assertThat(values(file, "role-name")).as(file).hasSameElementsAs(roles);
         }
     }
 

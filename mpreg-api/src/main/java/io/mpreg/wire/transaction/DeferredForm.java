@@ -262,7 +262,8 @@ public final class DeferredForm {
                         ? Optional.of(fields.instant("deliverAt"))
                         : Optional.empty(),
                 Optional.empty(),
-                fields.has("guarantee"), fields.flag("park", false));
+                fields.has("guarantee"),
+                fields.flag("park", false));
     }
 
     private static Headers headers(Fields fields) {
