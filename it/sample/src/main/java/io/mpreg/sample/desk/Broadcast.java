@@ -14,6 +14,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -27,6 +28,12 @@ public class Broadcast {
     private static final Logger LOG = System.getLogger(Broadcast.class.getName());
 
     private static final int ATTEMPTS = 6;
+
+    /**
+     * The lead over the desk. The whole feed at once would wait for seconds, and raise a latency
+     * alert.
+     */
+    private static final int LEAD = 10;
 
     private final AtomicInteger published = new AtomicInteger();
     private volatile boolean stopping;
@@ -67,7 +74,9 @@ public class Broadcast {
             int replayed = desk.open();
             List<Quake> quakes = feed.quakes();
             total = quakes.size();
+            boolean paced = true;
             for (int i = quakes.size() - 1; i >= 0 && replayed < total && !stopping; i--) {
+                paced = paced && ledger.awaitSize(total - i - LEAD, Duration.ofSeconds(5));
                 Quake quake = quakes.get(i);
                 Publication once =
                         Publication.on(quake.topic())
@@ -80,6 +89,8 @@ public class Broadcast {
                 }
             }
             LOG.log(Level.INFO, "the desk has published {0} earthquakes", published.get());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (MpregException e) {
             failure = e.code().id() + ": " + e.getMessage();
             LOG.log(Level.ERROR, "the broadcast ended early", e);

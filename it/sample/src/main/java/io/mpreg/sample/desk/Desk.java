@@ -38,6 +38,9 @@ public class Desk {
     /** The magnitude from which an earthquake is an alert. */
     static final double ALERT_MAGNITUDE = 4.5;
 
+    /** The header of an alert with the topic on which its desk wants to hear that it is handled. */
+    private static final String REPLY_TO = "replyTo";
+
     private final Deque<Registration> open = new ConcurrentLinkedDeque<>();
 
     @Inject MpregClient mpreg;
@@ -78,6 +81,12 @@ public class Desk {
                                                 requireNonNull(call.kwarg("depthKm", Double.class)),
                                                 requireNonNull(
                                                         call.kwarg("airportKm", Double.class)))));
+        open.push(
+                mpreg.topics()
+                        .subscribe(
+                                replyTopic(),
+                                String.class,
+                                reply -> ledger.alertAcknowledged(requireNonNull(reply.body()))));
         mpreg.queues().create(QueueSpec.named(ALERTS));
         open.push(mpreg.queues().consume(ALERTS, Quake.class, this::alert));
         Subscription quakes =
@@ -106,7 +115,12 @@ public class Desk {
                         requireNonNull(found.result("energy").as(Double.class)),
                         requireNonNull(found.result("severity").as(Severity.class)));
         if (quake.magnitude() >= ALERT_MAGNITUDE) {
-            mpreg.queues().send(ALERTS, QueueMessage.of(quake).topic(message.topic()));
+            mpreg.queues()
+                    .send(
+                            ALERTS,
+                            QueueMessage.of(quake)
+                                    .topic(message.topic())
+                                    .header(REPLY_TO, replyTopic()));
             ledger.alertSent(quake.id());
         }
         ledger.enter(enriched, found.correlationId());
@@ -124,9 +138,20 @@ public class Desk {
                         .kwarg("airportKm", Ref.to("airport").field("distanceKm")));
     }
 
+    /* The desks of a cluster share the queue, so an alert may be that of another desk. */
     private void alert(Delivery<Quake> delivery) {
         String id = requireNonNull(delivery.body()).id();
-        delivery.ack().thenAccept(first -> ledger.alertAcknowledged(id));
+        String replyTo = delivery.headers().get(REPLY_TO).orElse(replyTopic());
+        if (replyTo.equals(replyTopic())) {
+            delivery.ack().thenAccept(first -> ledger.alertAcknowledged(id));
+        } else {
+            mpreg.topics().publish(replyTo, id);
+            delivery.ack();
+        }
+    }
+
+    private String replyTopic() {
+        return "desk." + mpreg.node().node() + ".handled";
     }
 
     @PreDestroy

@@ -1,12 +1,14 @@
 package io.mpreg.sample.desk;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -25,8 +27,18 @@ public class Ledger {
     /** An earthquake and the id of its timeline. */
     record Entry(EnrichedQuake enriched, String correlationId) {}
 
-    void enter(EnrichedQuake enriched, String correlationId) {
+    synchronized void enter(EnrichedQuake enriched, String correlationId) {
         quakes.put(enriched.quake().id(), new Entry(enriched, correlationId));
+        notifyAll();
+    }
+
+    /** Waits until the ledger has that many earthquakes; returns false if the time runs out. */
+    synchronized boolean awaitSize(int size, Duration patience) throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        while (quakes.size() < size && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+        return quakes.size() >= size;
     }
 
     boolean has(String quakeId) {
