@@ -29,6 +29,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -197,6 +198,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     public NodeMonitor monitor() {
         return systems.monitor();
+    }
+
+    /** Returns the nodes that have left the cluster without an orderly stop. */
+    public Set<String> missingMembers() {
+        return systems.queries().missingMembers();
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +48,7 @@ public final class MonitorQueries implements AutoCloseable {
     private final NodeInfo node;
     private final Gate gate;
     private final Optional<Cluster> cluster;
+    private final MissingMembers missing;
     private final MemberPoll poll;
     private final Timelines timelines;
     private volatile RequestHistories histories = (session, reader) -> Optional.empty();
@@ -63,8 +65,7 @@ public final class MonitorQueries implements AutoCloseable {
         this.node = node;
         this.gate = gate;
         this.cluster = cluster;
-        MissingMembers missing =
-                new MissingMembers(platform.clock(), settings.alerts().forgetMembers());
+        this.missing = new MissingMembers(platform.clock(), settings.alerts().forgetMembers());
         this.poll = new MemberPoll(cluster, missing);
         this.timelines = new Timelines(monitor, node, poll, platform.workers());
         cluster.ifPresent(missing::watch);
@@ -175,5 +176,10 @@ public final class MonitorQueries implements AutoCloseable {
     @Override
     public void close() {
         announce(true);
+    }
+
+    /** Returns the nodes that have left the cluster without an orderly stop. */
+    public Set<String> missingMembers() {
+        return Set.copyOf(missing.seconds().keySet());
     }
 }

@@ -32,12 +32,13 @@ class OperatorViewTest extends RestFixture {
     }
 
     @Test
-    void healthCountsQueuesWhoseOwnerIsAway() {
+    void aKilledNodeStaysListedAndHealthCountsItsQueues() {
         raiseCriticalAlertAtB();
         doors.get("b").close();
         nodes.kill("b");
         pass(20_000);
         assertThat(get("/health").list("reasons").toString()).contains("no node serves now: 1");
+        assertThat(column("/nodes", "state")).containsExactly("ALIVE", "SILENT");
     }
 
     @Test

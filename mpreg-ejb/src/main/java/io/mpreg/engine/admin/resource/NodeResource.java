@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.session.spi.OperationActions;
 import io.mpreg.engine.time.Clock;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -146,7 +147,17 @@ final class NodeResource {
     }
 
     private Row nodes(Inquiry in) {
-        List<Row> members = in.run("cluster.members", new Row()).rows("members");
+        List<Row> members = new ArrayList<>(in.run("cluster.members", new Row()).rows("members"));
+        for (String node : in.node().missingMembers()) {
+            if (members.stream().noneMatch(member -> member.text("node").equals(node))) {
+                members.add(
+                        new Row()
+                                .with("node", node)
+                                .with("cluster", in.node().info().cluster())
+                                .with("self", false)
+                                .with("version", ""));
+            }
+        }
         Handlers.Gathered all = handlers.gather("nodes.part", in);
         return NODES.page(
                 in,
