@@ -24,14 +24,14 @@ import java.util.concurrent.Executors;
 /**
  * The pub/sub of a node in this process, put together as a node does it: monitor and backlog on.
  */
-final class LocalPubSub implements AutoCloseable {
+public final class LocalPubSub implements AutoCloseable {
 
     private final ExecutorService workers = Executors.newCachedThreadPool(LocalPubSub::thread);
     private final ThreadTimers timers = new ThreadTimers(LocalPubSub::thread);
     private final NodeMonitor monitor;
     private final Exchange exchange;
 
-    LocalPubSub(PubSubSettings settings) {
+    public LocalPubSub(PubSubSettings settings) {
         NodeInfo node = new NodeInfo("bench", "bench", "0.1");
         Platform platform = new Platform(Clock.system(), timers, workers, LocalPubSub::thread);
         UlidSource ulids = new UlidSource(Clock.system(), new Random());
@@ -46,7 +46,7 @@ final class LocalPubSub implements AutoCloseable {
     }
 
     /** Returns a new client for an application. */
-    TopicClient client(String application) {
+    public TopicClient client(String application) {
         return exchange.client(
                 new ClientContext(
                         Caller.local(application),
