@@ -1,6 +1,6 @@
 /**
- * The heap budget that all systems of a node share. Every system that keeps user data on the heap
- * books it here. Start at {@link io.mpreg.engine.memory.MemoryBudget}.
+ * The heap budget that all systems of a node share, and an index that saves heap. Every system that
+ * keeps user data on the heap books it here. Start at {@link io.mpreg.engine.memory.MemoryBudget}.
  */
 @NullMarked
 package io.mpreg.engine.memory;

@@ -31,18 +31,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The in-process client of one application or session. */
+/**
+ * The in-process client of one application or session. The clients of the systems are created on
+ * first use, because most sessions need few of them.
+ */
 final class NodeClient implements SessionClient {
 
     private final Systems systems;
     private final Permissions permissions;
-    private final RpcClient rpc;
-    private final TopicClient topics;
-    private final QueueClient queues;
+    private final ClientContext context;
+    private final Executor calls;
+    private final Executor queueing;
     private final LocalTransactions transactions;
-    private final CacheClients regions;
-    private final RoutingClient routing;
+    private volatile @Nullable RpcClient rpc;
+    private volatile @Nullable TopicClient topics;
+    private volatile @Nullable QueueClient queues;
+    private volatile @Nullable CacheClients regions;
 
     /**
      * Creates a client.
@@ -53,15 +59,13 @@ final class NodeClient implements SessionClient {
     NodeClient(Systems systems, ClientContext context, Executor calls, Executor queueing) {
         this.systems = systems;
         this.permissions = context.permissions();
-        this.rpc = systems.rpc().client(on(calls, context));
-        this.topics = systems.exchange().client(context);
-        this.queues = systems.queues().client(on(queueing, context));
+        this.context = context;
+        this.calls = calls;
+        this.queueing = queueing;
         this.transactions = systems.transactions().client(context);
-        this.regions = systems.cache().clients(context);
-        this.routing = new NodeRouting(systems.policies(), systems.router(), permissions);
     }
 
-    private static ClientContext on(Executor executor, ClientContext context) {
+    private ClientContext on(Executor executor) {
         return new ClientContext(
                 context.caller(), context.codec(), context.gate(), executor, context.permissions());
     }
@@ -73,12 +77,30 @@ final class NodeClient implements SessionClient {
 
     @Override
     public RpcClient rpc() {
-        return rpc;
+        RpcClient known = rpc;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (rpc == null) {
+                rpc = systems.rpc().client(on(calls));
+            }
+            return rpc;
+        }
     }
 
     @Override
     public TopicClient topics() {
-        return topics;
+        TopicClient known = topics;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (topics == null) {
+                topics = systems.exchange().client(context);
+            }
+            return topics;
+        }
     }
 
     @Override
@@ -113,17 +135,39 @@ final class NodeClient implements SessionClient {
 
     @Override
     public QueueClient queues() {
-        return queues;
+        QueueClient known = queues;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (queues == null) {
+                queues = systems.queues().client(on(queueing));
+            }
+            return queues;
+        }
+    }
+
+    private CacheClients caches() {
+        CacheClients known = regions;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (regions == null) {
+                regions = systems.cache().clients(context);
+            }
+            return regions;
+        }
     }
 
     @Override
     public CacheClient cache(String region) {
-        return regions.region(region);
+        return caches().region(region);
     }
 
     @Override
     public CacheClient cache(String region, Optional<String> correlation) {
-        return regions.region(region, correlation);
+        return caches().region(region, correlation);
     }
 
     @Override
@@ -165,7 +209,7 @@ final class NodeClient implements SessionClient {
 
     @Override
     public RoutingClient routing() {
-        return routing;
+        return new NodeRouting(systems.policies(), systems.router(), permissions);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.Publisher;
@@ -23,12 +24,10 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,7 @@ final class ExchangeClient implements TopicClient {
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final ClientContext context;
-    private final Map<String, SubscriptionHandle> subscriptions = new ConcurrentHashMap<>();
+    private final IdIndex<SubscriptionHandle> subscriptions = new IdIndex<>(SubscriptionHandle::id);
     private volatile Optional<QueueClient> queues = Optional.empty();
 
     /** Number of ids at which the next purge runs. */
@@ -148,13 +147,13 @@ final class ExchangeClient implements TopicClient {
         String id = spec.id().get();
         SubscriptionHandle before = subscriptions.get(id);
         SubscriptionHandle handle = withinShare(spec, terms, type, any, before);
-        SubscriptionHandle replaced = subscriptions.put(id, handle);
+        SubscriptionHandle replaced = subscriptions.put(handle);
         if (replaced != before) {
             // Another thread subscribed under this id meanwhile.
             end(replaced);
         }
         if (subscriptions.size() >= purgeAt) {
-            subscriptions.values().removeIf(SubscriptionHandle::isOver);
+            subscriptions.removeIf(SubscriptionHandle::isOver);
             purgeAt = Math.max(MIN_PURGE_SIZE, 2 * subscriptions.size());
         }
         return handle;

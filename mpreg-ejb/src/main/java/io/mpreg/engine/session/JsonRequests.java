@@ -138,9 +138,12 @@ final class JsonRequests {
     }
 
     private void request(String op, String requestId, RequestFields fields) {
-        PendingReply answer =
-                new PendingReply(session, requestId, op, session.host().platform().clock().nanos());
         OperationTable.Entry entry = operations.find(op);
+        // The session's history keeps the name, so it should not be the request's own copy.
+        String name = entry == null ? op : entry.name();
+        PendingReply answer =
+                new PendingReply(
+                        session, requestId, name, session.host().platform().clock().nanos());
         if (entry == null) {
             answer.fail(fields.invalid("op", "'" + RequestFields.shortened(op) + "' is unknown"));
             return;

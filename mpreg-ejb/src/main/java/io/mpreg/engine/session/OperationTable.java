@@ -83,10 +83,12 @@ final class OperationTable {
     /**
      * A registered operation.
      *
+     * @param name its name, which all requests share
      * @param mayBlock whether it must run on a worker
      * @param rule its treatment while the breaker is open
      */
     record Entry(
+            String name,
             ProtocolOperation<SessionHandlers> operation,
             BiPredicate<SessionHandlers, RequestFields> mayBlock,
             BreakerRule rule) {}
@@ -139,7 +141,7 @@ final class OperationTable {
                         OperationActions.authorize(handlers.session().permissions(), op);
                         operation.run(handler.apply(handlers), fields, answer);
                     };
-            if (entries.put(op, new Entry(bound, mayBlock, rule(op))) != null) {
+            if (entries.put(op, new Entry(op, bound, mayBlock, rule(op))) != null) {
                 throw new IllegalStateException("operation '" + op + "' is registered twice");
             }
             return this;

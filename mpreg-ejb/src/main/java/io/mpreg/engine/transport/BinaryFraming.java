@@ -49,4 +49,9 @@ final class BinaryFraming implements Framing {
         out.clear();
         return frame;
     }
+
+    @Override
+    public void trim() {
+        buffer = null;
+    }
 }

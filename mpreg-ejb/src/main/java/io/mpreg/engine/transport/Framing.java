@@ -16,6 +16,9 @@ public interface Framing {
      */
     byte[] frame(List<Outgoing> messages);
 
+    /** Frees the buffer. The next frame allocates a new one. */
+    default void trim() {}
+
     /** Applies the peer's capabilities to later frames. May be called from any thread. */
     default void configure(PeerCapabilities capabilities) {}
 

@@ -2,7 +2,10 @@ package io.mpreg.engine.transport;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.engine.time.Clock;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +62,12 @@ public final class LinkHealth {
 
     /** Records an outcome in the statistics only. */
     public void recordWithoutBreaker(boolean good, long nanos, long now) {
-        slice(now / SLICE_NANOS).add(1, good, nanos);
+        slice(now / SLICE_NANOS, nanos).add(1, good, nanos);
     }
 
     /** Records a request that ended at {@code now} on the monotonic clock. */
     public void completed(boolean good, long nanos, long now) {
-        slice(now / SLICE_NANOS).add(1, good, nanos);
+        slice(now / SLICE_NANOS, nanos).add(1, good, nanos);
         if (!good) {
             breaker.failed();
         } else {
@@ -74,7 +77,7 @@ public final class LinkHealth {
 
     /** Records several successful requests with the same latency. */
     public void completed(int count, long nanos, long now) {
-        slice(now / SLICE_NANOS).add(count, true, nanos);
+        slice(now / SLICE_NANOS, nanos).add(count, true, nanos);
         for (int i = 0; i < count && breaker.isDisturbed(); i++) {
             breaker.succeeded();
         }
@@ -93,6 +96,17 @@ public final class LinkHealth {
 
     public CircuitBreaker breaker() {
         return breaker;
+    }
+
+    /** Frees the statistics that are older than five minutes. */
+    public void trim() {
+        long now = clock.nanos() / SLICE_NANOS;
+        for (int i = 0; i < SLICES; i++) {
+            Slice slice = slices.get(i);
+            if (slice != null && now - slice.number >= SLICES) {
+                slices.compareAndSet(i, slice, null);
+            }
+        }
     }
 
     /** Summarizes the last five minutes. */
@@ -136,14 +150,14 @@ public final class LinkHealth {
         return errors < -0.05 || slower < 0.67 ? HealthTrend.IMPROVING : HealthTrend.STABLE;
     }
 
-    private Slice slice(long number) {
+    private Slice slice(long number, long nanos) {
         int place = (int) Math.floorMod(number, (long) SLICES);
         while (true) {
             Slice known = slices.get(place);
             if (known != null && known.number >= number) {
                 return known;
             }
-            Slice made = new Slice(number);
+            Slice made = new Slice(number, bucket(micros(nanos)));
             if (slices.compareAndSet(place, known, made)) {
                 return made;
             }
@@ -158,10 +172,17 @@ public final class LinkHealth {
         private final LongAdder failed = new LongAdder();
         private final LongAdder nanos = new LongAdder();
         private final LongAdder squares = new LongAdder();
-        private final AtomicIntegerArray buckets = new AtomicIntegerArray(BUCKETS);
 
-        Slice(long number) {
+        // A quiet connection has one request in a slice, so the other buckets are created on
+        // demand.
+        private final int firstBucket;
+        private final AtomicInteger inFirstBucket = new AtomicInteger();
+        private final AtomicReference<@Nullable AtomicIntegerArray> others =
+                new AtomicReference<>();
+
+        Slice(long number, int firstBucket) {
             this.number = number;
+            this.firstBucket = firstBucket;
         }
 
         void add(int requests, boolean good, long time) {
@@ -169,11 +190,23 @@ public final class LinkHealth {
             if (!good) {
                 failed.add(requests);
             }
-            long micros = Math.max(0, time) / 1_000;
+            long micros = micros(time);
             nanos.add(requests * time);
             squares.add(requests * micros * micros);
-            buckets.addAndGet(bucket(micros), requests);
+            int bucket = bucket(micros);
+            if (bucket == firstBucket) {
+                inFirstBucket.addAndGet(requests);
+                return;
+            }
+            if (others.get() == null) {
+                others.compareAndSet(null, new AtomicIntegerArray(BUCKETS));
+            }
+            Objects.requireNonNull(others.get()).addAndGet(bucket, requests);
         }
+    }
+
+    private static long micros(long nanos) {
+        return Math.max(0, nanos) / 1_000;
     }
 
     static int bucket(long micros) {
@@ -203,8 +236,10 @@ public final class LinkHealth {
             failed += slice.failed.sum();
             nanos += slice.nanos.sum();
             squares += slice.squares.sum();
-            for (int i = 0; i < BUCKETS; i++) {
-                buckets[i] += slice.buckets.get(i);
+            buckets[slice.firstBucket] += slice.inFirstBucket.get();
+            AtomicIntegerArray others = slice.others.get();
+            for (int i = 0; others != null && i < BUCKETS; i++) {
+                buckets[i] += others.get(i);
             }
         }
 

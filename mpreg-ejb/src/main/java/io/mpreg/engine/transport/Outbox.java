@@ -245,6 +245,8 @@ public final class Outbox {
             }
         }
         if (ping) {
+            // Otherwise an idle connection would keep the buffer of its longest frame.
+            framing.trim();
             channel.ping();
         }
         return true;

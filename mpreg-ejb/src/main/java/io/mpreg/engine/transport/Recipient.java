@@ -16,7 +16,6 @@ public abstract class Recipient {
     private final String id;
     private final boolean joinable;
     private final int envelope;
-    private final TimestampFormat timestamps;
 
     /** Position of its latest push in the {@link FramePlanner}. Guarded by the outbox lock. */
     long lastPosition = -1;
@@ -28,11 +27,10 @@ public abstract class Recipient {
      * @param joinable whether the peer accepts one push for several subscriptions; JSON has no such
      *     form
      */
-    protected Recipient(String id, boolean binary, boolean joinable, TimestampFormat timestamps) {
+    protected Recipient(String id, boolean binary, boolean joinable) {
         this.id = id;
         this.joinable = joinable && binary;
         this.envelope = (binary ? BINARY_ENVELOPE : JSON_ENVELOPE) + id.length();
-        this.timestamps = timestamps;
     }
 
     public final String id() {
@@ -43,9 +41,8 @@ public abstract class Recipient {
         return joinable;
     }
 
-    final TimestampFormat timestamps() {
-        return timestamps;
-    }
+    /** Returns the format of the timestamps in JSON pushes. */
+    protected abstract TimestampFormat timestamps();
 
     /** Estimates the bytes of a push to this recipient alone. */
     protected final int sizeOf(UnifiedMessage message) {

@@ -105,4 +105,16 @@ class LinkHealthTest {
                     .isTrue();
         }
     }
+
+    @Test
+    void trimmingKeepsTheLastFiveMinutes() {
+        complete(5, false, 1);
+        time.advance(Duration.ofMinutes(1));
+        complete(1, true, 1);
+        complete(1, true, 50);
+        time.advance(Duration.ofSeconds(270));
+        HealthReading before = health.read();
+        health.trim();
+        assertThat(health.read()).isEqualTo(before).isNotEqualTo(HealthReading.NOTHING);
+    }
 }

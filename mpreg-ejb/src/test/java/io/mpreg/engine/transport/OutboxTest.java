@@ -319,12 +319,41 @@ class OutboxTest {
         }
     }
 
+    @Test
+    void keepsAGrownBufferUntilTheNextPing() {
+        List<JsonWriter> buffers = new ArrayList<>();
+        Outgoing large =
+                new Outgoing() {
+                    @Override
+                    public int size() {
+                        return 1_000;
+                    }
+
+                    @Override
+                    public void write(JsonWriter out) {
+                        buffers.add(out);
+                        out.value("x".repeat(1_000));
+                    }
+                };
+        line.atOnce = true;
+        outbox.offer(large, true);
+        outbox.offer(large, true);
+        outbox.ping();
+        outbox.offer(large, true);
+        assertThat(buffers.get(1)).isSameAs(buffers.get(0)).isNotSameAs(buffers.get(2));
+    }
+
     /** A subscription that counts the pushes that have left. */
     private static final class CountingRecipient extends Recipient {
         private int left;
 
         CountingRecipient(String id, boolean joinable) {
-            super(id, true, joinable, new TimestampFormat());
+            super(id, true, joinable);
+        }
+
+        @Override
+        protected TimestampFormat timestamps() {
+            return new TimestampFormat();
         }
 
         @Override

@@ -21,7 +21,8 @@ import java.util.Set;
 
 /**
  * The footprint of an idle node: start time and live heap above the bare server, and the heap of an
- * idle client and an idle subscription.
+ * idle client and an idle subscription. Clients of both protocols are measured, because Open
+ * Liberty carries them differently.
  */
 public final class FootprintWorkload implements Workload {
 
@@ -33,6 +34,7 @@ public final class FootprintWorkload implements Workload {
     private final Series ready = new Series();
     private final Series heap = new Series();
     private final Series perClient = new Series();
+    private final Series perBinaryClient = new Series();
     private final Series perSubscription = new Series();
 
     public FootprintWorkload(Path root) {
@@ -45,6 +47,7 @@ public final class FootprintWorkload implements Workload {
         int rounds = options.number("rounds", quick ? 1 : 5);
         int clients = options.number("clients", quick ? 200 : 500);
         int subscriptions = options.number("subscriptions", 100);
+        int classes = Math.max(0, options.number("classes", 0));
         Product product =
                 Product.valueOf(
                         options.settings()
@@ -57,7 +60,7 @@ public final class FootprintWorkload implements Workload {
         }
         for (int round = 1; round <= rounds; round++) {
             lines.progress("round " + round + " of " + rounds);
-            round(product, clients, subscriptions);
+            round(product, clients, subscriptions, lines, classes);
         }
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("on", product.label());
@@ -67,10 +70,11 @@ public final class FootprintWorkload implements Workload {
         lines.result("ready_after_bare_s", ready, settings);
         lines.result("heap_above_bare_mib", heap, settings);
         lines.result("heap_per_idle_client_bytes", perClient, settings);
+        lines.result("heap_per_idle_binary_client_bytes", perBinaryClient, settings);
         lines.result("heap_per_idle_subscription_bytes", perSubscription, settings);
     }
 
-    private void round(Product product, int clients, int subscriptions)
+    private void round(Product product, int clients, int subscriptions, Lines lines, int classes)
             throws IOException, InterruptedException {
         long begun = System.nanoTime();
         RunningNode bare = start(product, Set.of());
@@ -84,24 +88,25 @@ public final class FootprintWorkload implements Workload {
         try {
             long empty = new Diagnostics(node.pid()).liveHeapBytes();
             heap.add((empty - bareHeap) / MIB);
-            idle(node, clients, subscriptions);
+            idle(node, clients, subscriptions, lines, classes);
         } finally {
             servers.stop(node);
         }
     }
 
-    private void idle(RunningNode node, int clients, int subscriptions)
+    private void idle(RunningNode node, int clients, int subscriptions, Lines lines, int classes)
             throws IOException, InterruptedException {
         HttpClient http = HttpClient.newHttpClient();
         List<IdleClient> open = new ArrayList<>();
-        // One client is there before counting begins, so that only the others count.
-        open.add(new IdleClient(http, node.spec().webSocket()));
-        long before = new Diagnostics(node.pid()).liveHeapBytes();
+        String url = node.spec().webSocket();
+        // One client of each kind is there before counting begins, so that only the others count.
+        open.add(new IdleClient(http, url, false));
+        open.add(new IdleClient(http, url, true));
+        HeapGrowth growth = new HeapGrowth(new Diagnostics(node.pid()), lines, classes);
         for (int i = 0; i < clients; i++) {
-            open.add(new IdleClient(http, node.spec().webSocket()));
+            open.add(new IdleClient(http, url, false));
         }
-        long connected = new Diagnostics(node.pid()).liveHeapBytes();
-        perClient.add((connected - before) / (double) clients);
+        perClient.add(growth.per("client", clients));
 
         int subscribers = Math.min(clients, 100);
         for (int c = 0; c < subscribers; c++) {
@@ -117,8 +122,12 @@ public final class FootprintWorkload implements Workload {
                                         + ".*\"]}");
             }
         }
-        long subscribed = new Diagnostics(node.pid()).liveHeapBytes();
-        perSubscription.add((subscribed - connected) / (double) (subscribers * subscriptions));
+        perSubscription.add(growth.per("subscription", subscribers * subscriptions));
+
+        for (int i = 0; i < clients; i++) {
+            open.add(new IdleClient(http, url, true));
+        }
+        perBinaryClient.add(growth.per("binary client", clients));
         open.forEach(IdleClient::close);
     }
 

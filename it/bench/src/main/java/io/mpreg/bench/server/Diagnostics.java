@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 public final class Diagnostics {
 
     private static final Pattern TOTAL = Pattern.compile("^Total\\s+\\d+\\s+(\\d+).*");
+
+    private static final Pattern CLASS = Pattern.compile("\\s*\\d+:\\s+\\d+\\s+(\\d+)\\s+(\\S+).*");
 
     private static final String TICKS_PER_SECOND = "sun.os.hrt.frequency";
     private static final Pattern COUNTER =
@@ -41,6 +45,21 @@ public final class Diagnostics {
             }
         }
         throw new IOException("the class histogram of process " + pid + " has no total");
+    }
+
+    /** Returns the same bytes by class name. */
+    public Map<String, Long> liveHeapByClass() throws IOException, InterruptedException {
+        Map<String, Long> bytes = new HashMap<>();
+        for (String line : jcmd("GC.class_histogram")) {
+            Matcher matcher = CLASS.matcher(line);
+            if (matcher.matches()) {
+                bytes.merge(matcher.group(2), Long.parseLong(matcher.group(1)), Long::sum);
+            }
+        }
+        if (bytes.isEmpty()) {
+            throw new IOException("the class histogram of process " + pid + " is empty");
+        }
+        return bytes;
     }
 
     /** Returns the processor time of the process. */

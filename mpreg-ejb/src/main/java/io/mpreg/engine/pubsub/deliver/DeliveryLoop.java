@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * listener that allows it gets the first batch on the publisher's thread.
  *
  * <p><b>Threads.</b> The state is guarded by the subscriber's lock; volatile fields are also read
- * without it. The subscriber runs {@link #starter} once each time that {@link #schedule} or {@link
- * #openBypass} returns true.
+ * without it. The subscriber runs {@link #starter()} once each time that {@link #schedule} or
+ * {@link #openBypass} returns true.
  */
 final class DeliveryLoop implements CooperativeTask {
 
@@ -79,8 +79,7 @@ final class DeliveryLoop implements CooperativeTask {
     /** Created for the first message that bypasses the buffer. */
     private @Nullable BufferBypass bypass;
 
-    /** Starts the loop. Allocated once, because it is deferred for many messages. */
-    final Runnable starter = this::start;
+    private @Nullable Runnable starter;
 
     // For delivery on the thread that starts the loop. Created lazily, because many subscriptions
     // are idle.
@@ -293,6 +292,19 @@ final class DeliveryLoop implements CooperativeTask {
             pending.trim();
             return scheduled;
         }
+    }
+
+    /**
+     * Returns the task that starts the loop, created for the first message. Only the thread that
+     * claimed a run calls this.
+     */
+    Runnable starter() {
+        Runnable made = starter;
+        if (made == null) {
+            made = this::start;
+            starter = made;
+        }
+        return made;
     }
 
     /** Delivers one batch on this thread if that is allowed, and the rest on the executor. */

@@ -47,6 +47,9 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     private volatile @Nullable MpregException tooSlow;
     private volatile @Nullable Consumer<List<UnifiedMessage>> successor;
 
+    /** The index in the {@link SubscriberSet}, whose lock guards it. */
+    int position = SubscriberSet.ABSENT;
+
     // Guarded by lock.
     private final PendingMessages pending;
     private @Nullable PendingDrops drops;
@@ -383,7 +386,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     /* Runs the effects that must happen outside the locks. */
     private void afterUnlock(boolean start, boolean report) {
         if (start) {
-            shared.sequencer.defer(loop.starter);
+            shared.sequencer.defer(loop.starter());
         }
         if (report) {
             shared.sequencer.defer(drops());

@@ -9,7 +9,6 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Subscriptions {
 
     private final ExchangeContext shared;
-    private final Set<Subscriber> all = ConcurrentHashMap.newKeySet();
+    private final SubscriberSet all = new SubscriberSet();
 
     /** Subscriptions that exist or are being opened. */
     private final AtomicInteger slots = new AtomicInteger();
@@ -209,7 +208,7 @@ public final class Subscriptions {
     }
 
     public Stream<Subscriber> stream() {
-        return all.stream();
+        return all.snapshot().stream();
     }
 
     public int size() {
@@ -217,6 +216,6 @@ public final class Subscriptions {
     }
 
     public void closeAll() {
-        all.forEach(this::close);
+        all.snapshot().forEach(this::close);
     }
 }

@@ -140,13 +140,13 @@ public final class RequestAdmission {
      * Checks that the client may add a registration.
      *
      * @param what the kind of registration, in the plural
-     * @param present the client's registrations of that kind
-     * @param id the new id; replacing a registration is always allowed
+     * @param present the number of the client's registrations of that kind
+     * @param replaces whether it replaces one of them, which is always allowed
      * @throws MpregLimitException if the limit is reached
      */
-    public void checkRegistrationLimit(String what, Map<String, ?> present, String id) {
+    public void checkRegistrationLimit(String what, int present, boolean replaces) {
         int limit = session.host().settings().registrations();
-        if (present.size() >= limit && !present.containsKey(id)) {
+        if (present >= limit && !replaces) {
             throw MpregLimitException.of(
                     "this connection has "
                             + limit

@@ -59,6 +59,7 @@ final class SessionHeartbeat {
     private void beat() {
         // Reschedule first, so that a failure below does not stop the heartbeat.
         schedule();
+        session.health().trim();
         missed = heard ? 0 : missed + 1;
         heard = false;
         Runnable next =

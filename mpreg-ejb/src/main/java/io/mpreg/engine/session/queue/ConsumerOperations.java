@@ -50,7 +50,8 @@ public final class ConsumerOperations {
         String id =
                 fields.optionalText("consumer")
                         .orElseGet(() -> session.host().ulids().next().toString());
-        session.admission().checkRegistrationLimit("consumers", consumers, id);
+        session.admission()
+                .checkRegistrationLimit("consumers", consumers.size(), consumers.containsKey(id));
         int prefetch = Math.min(fields.integer("prefetch", 0, 1), ConsumerSpec.MAX_PREFETCH);
         ConsumerFeed feed =
                 new ConsumerFeed(session, id, fields.flag("autoAck", false), consumers, deliveries);

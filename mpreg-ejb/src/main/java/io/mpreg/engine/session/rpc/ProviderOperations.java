@@ -71,7 +71,7 @@ public final class ProviderOperations {
                         fields.object("cacheable").map(ProviderOperations::cacheability),
                         fields.patterns("topics"),
                         fields.optionalText("publishTo"));
-        session.admission().checkRegistrationLimit("functions", providers, "");
+        session.admission().checkRegistrationLimit("functions", providers.size(), false);
         RemoteFunction function = new RemoteFunction(this);
         SessionRpc rpc = SessionRpc.of(session.client().rpc());
         Registration registration = rpc.registerHere(spec, function::invoke);

@@ -3,15 +3,16 @@ package io.mpreg.engine.session.topic;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Recipient;
+import io.mpreg.engine.transport.TimestampFormat;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private static final int INITIAL_WINDOW = 128;
 
     private final SessionCore session;
-    private final Map<String, SubscriptionFeed> feeds;
+    private final IdIndex<SubscriptionFeed> feeds;
     private final String tag;
     private final SubscriptionCredit credit;
     private volatile boolean live = true;
@@ -57,12 +58,12 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
      */
     SubscriptionFeed(
             SessionCore session,
-            Map<String, SubscriptionFeed> feeds,
+            IdIndex<SubscriptionFeed> feeds,
             String id,
             String tag,
             OptionalInt credit,
             boolean joined) {
-        super(id, session.isBinary(), joined, session.host().timestamps());
+        super(id, session.isBinary(), joined);
         this.session = session;
         this.feeds = feeds;
         this.tag = tag;
@@ -94,6 +95,11 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         return session.name();
     }
 
+    @Override
+    protected TimestampFormat timestamps() {
+        return session.host().timestamps();
+    }
+
     String tag() {
         return tag;
     }
@@ -122,7 +128,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     }
 
     private void notifyEnded(MpregException why) {
-        feeds.remove(id(), this);
+        feeds.removeValue(this);
         session.send(new SubscriptionEnded(this, why), false);
     }
 

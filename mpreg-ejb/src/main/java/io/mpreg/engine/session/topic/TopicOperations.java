@@ -14,6 +14,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The pub/sub operations of one session, with its subscriptions. */
 public final class TopicOperations {
@@ -35,7 +35,7 @@ public final class TopicOperations {
 
     private final SessionCore session;
     private final TopicClient topics;
-    private final Map<String, SubscriptionFeed> feeds = new ConcurrentHashMap<>();
+    private final IdIndex<SubscriptionFeed> feeds = new IdIndex<>(SubscriptionFeed::id);
 
     public TopicOperations(SessionCore session) {
         this.session = session;
@@ -141,9 +141,10 @@ public final class TopicOperations {
                         fields.choice("onSlow", SlowConsumerPolicy.class),
                         fields.optionalText("keyHeader"));
         spec.group().ifPresent(session.permissions()::authorizeChosenGroup);
-        session.admission().checkRegistrationLimit("subscriptions", feeds, id);
+        session.admission()
+                .checkRegistrationLimit("subscriptions", feeds.size(), feeds.get(id) != null);
         Subscription subscription = topics.subscribe(spec, Payload.class, feed);
-        SubscriptionFeed before = feeds.put(id, feed);
+        SubscriptionFeed before = feeds.put(feed);
         if (before != null) {
             before.replaced(feed, subscription);
         }
@@ -185,7 +186,7 @@ public final class TopicOperations {
         String topic = fields.text("topic");
         String reason = fields.text("reason");
         String id = fields.text("subscription");
-        if (!feeds.containsKey(id)) {
+        if (feeds.get(id) == null) {
             throw MpregRequestException.notFound("subscription", id);
         }
         Caller caller = session.caller();
@@ -225,6 +226,6 @@ public final class TopicOperations {
     }
 
     public void close() {
-        feeds.values().removeIf(SubscriptionFeed::unsubscribeQuietly);
+        feeds.removeIf(SubscriptionFeed::unsubscribeQuietly);
     }
 }
