@@ -1,8 +1,10 @@
 package io.mpreg.bench;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +62,9 @@ public record Options(
         if (equals < 1) {
             throw new UsageException("--set takes key=value, not '" + text + "'");
         }
-        settings.put(text.substring(0, equals), text.substring(equals + 1));
+        String key = text.substring(0, equals).strip();
+        String value = text.substring(equals + 1);
+        settings.put(key, key.equals("on") ? value.strip().toLowerCase(Locale.ROOT) : value);
     }
 
     /** The value of an option, if it was given. */
@@ -70,8 +74,78 @@ public record Options(
 
     /** Returns whether {@code --peers all|none|name,...} selects a peer. The default is all. */
     public boolean measures(String peer) {
-        String peers = values.getOrDefault("--peers", "all");
-        return peers.equals("all") || List.of(peers.split(",")).contains(peer);
+        List<String> peers = names(values.getOrDefault("--peers", "all"));
+        return peers.contains("all") || peers.contains(peer);
+    }
+
+    /** Refuses a name in {@code --peers} that is not among the peers of a command. */
+    public void checkPeers(String command, Collection<String> known) {
+        List<String> peers = names(values.getOrDefault("--peers", "all"));
+        if (peers.equals(List.of("all")) || peers.equals(List.of("none"))) {
+            return;
+        }
+        for (String peer : peers) {
+            if (!known.contains(peer)) {
+                throw new UsageException(
+                        command
+                                + " has no peer '"
+                                + peer
+                                + "'; it has "
+                                + (known.isEmpty() ? "none" : String.join(", ", known)));
+            }
+        }
+    }
+
+    /** Splits a list at its commas, without regard to blanks and case. */
+    public static List<String> names(String list) {
+        return List.of(list.strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
+    }
+
+    public boolean quick() {
+        return flags.contains("--quick");
+    }
+
+    /** Returns a setting that is one of some words, by default the first. */
+    public String choice(String setting, String... allowed) {
+        return checked(
+                setting,
+                settings.getOrDefault(setting, allowed[0]).strip().toLowerCase(Locale.ROOT),
+                allowed);
+    }
+
+    /** Returns a setting that is a list of some words, by default all. */
+    public List<String> choices(String setting, String... allowed) {
+        return names(settings.getOrDefault(setting, String.join(",", allowed))).stream()
+                .map(word -> checked(setting, word, allowed))
+                .distinct()
+                .toList();
+    }
+
+    private static String checked(String setting, String word, String... allowed) {
+        if (!List.of(allowed).contains(word)) {
+            throw new UsageException(
+                    "--set "
+                            + setting
+                            + " takes "
+                            + String.join(" or ", allowed)
+                            + ", not '"
+                            + word
+                            + "'");
+        }
+        return word;
+    }
+
+    /** Returns a setting that is a number of seconds, with or without a fraction. */
+    public double seconds(String setting, double otherwise) {
+        String text = settings.get(setting);
+        if (text == null) {
+            return otherwise;
+        }
+        if (!text.matches("\\d*\\.?\\d+")) {
+            throw new UsageException(
+                    "--set " + setting + " takes seconds such as 2 or 0.5, not '" + text + "'");
+        }
+        return Double.parseDouble(text);
     }
 
     /** A setting that is a whole number. */

@@ -3,6 +3,8 @@ package io.mpreg.bench.cache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.mpreg.api.Payload;
+import io.mpreg.bench.peer.PeerFacts;
+import java.util.Map;
 
 /** Plain Caffeine. */
 final class BareCaffeine implements CacheSubject {
@@ -11,6 +13,11 @@ final class BareCaffeine implements CacheSubject {
 
     BareCaffeine(int capacity) {
         cache = Caffeine.newBuilder().maximumSize(capacity).build();
+    }
+
+    @Override
+    public Map<String, Object> describe(Map<String, Object> settings) {
+        return PeerFacts.library(PeerFacts.versionOf(Caffeine.class)).with(settings);
     }
 
     @Override

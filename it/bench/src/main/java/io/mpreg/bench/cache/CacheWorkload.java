@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.peer.PeerLibrary;
+import io.mpreg.bench.peer.RedisServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import java.nio.file.Path;
@@ -32,18 +33,18 @@ public final class CacheWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int keys = options.number("keys", 100_000);
-        int operations = options.number("operations", 4_000_000);
+        int operations = options.number("operations", quick ? 400_000 : 4_000_000);
         int rounds = options.number("rounds", quick ? 5 : 9);
-        boolean monitored = "on".equals(options.settings().get("monitor"));
+        boolean monitored = options.choice("monitor", "off", "on").equals("on");
         Access access = Access.zipf(keys, operations);
         Map<String, CacheSubject> subjects = new LinkedHashMap<>();
         try {
             subjects.put("mpreg", new RegionSubject(keys / 2, monitored));
             peers(options, lines, keys / 2, subjects);
             Map<String, Series> results = rounds(access, rounds, quick, subjects, lines);
-            report(results, keys, operations, monitored, lines);
+            report(subjects, results, keys, operations, monitored, lines);
         } finally {
             for (CacheSubject subject : subjects.values()) {
                 subject.close();
@@ -66,7 +67,7 @@ public final class CacheWorkload implements Workload {
             }
         }
         if (options.measures("redis")) {
-            Optional<Path> binary = RedisSubject.binary();
+            Optional<Path> binary = RedisServer.binary();
             if (binary.isPresent()) {
                 subjects.put("redis", new RedisSubject(binary.get()));
             } else {
@@ -143,7 +144,12 @@ public final class CacheWorkload implements Workload {
     }
 
     private static void report(
-            Map<String, Series> results, int keys, int operations, boolean monitored, Lines lines) {
+            Map<String, CacheSubject> subjects,
+            Map<String, Series> results,
+            int keys,
+            int operations,
+            boolean monitored,
+            Lines lines) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("keys", keys);
         settings.put("capacity", keys / 2);
@@ -156,7 +162,11 @@ public final class CacheWorkload implements Workload {
         results.forEach(
                 (peer, series) -> {
                     if (series != mpreg) {
-                        lines.peer(peer, METRIC, series, settings);
+                        lines.peer(
+                                peer,
+                                METRIC,
+                                series,
+                                requireNonNull(subjects.get(peer)).describe(settings));
                         lines.ratio(
                                 METRIC,
                                 peer,

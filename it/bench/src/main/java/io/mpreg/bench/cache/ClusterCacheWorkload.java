@@ -43,7 +43,7 @@ public final class ClusterCacheWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int rounds = options.number("rounds", quick ? 2 : 7);
         NearReads.measure(rounds, options.number("reads", quick ? 500_000 : 4_000_000), lines);
         String on = options.settings().getOrDefault("on", "liberty");

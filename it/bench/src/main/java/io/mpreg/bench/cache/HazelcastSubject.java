@@ -1,5 +1,6 @@
 package io.mpreg.bench.cache;
 
+import io.mpreg.bench.peer.PeerFacts;
 import java.util.Map;
 
 /** A map of Hazelcast with a near cache, on one member in this process. */
@@ -18,9 +19,11 @@ final class HazelcastSubject implements CacheSubject {
               </network>
               <properties>
                 <property name="hazelcast.phone.home.enabled">false</property>
+                <property name="hazelcast.socket.bind.any">false</property>
                 <property name="hazelcast.logging.type">none</property>
               </properties>
               <map name="bench">
+                <statistics-enabled>false</statistics-enabled>
                 <backup-count>0</backup-count>
                 <near-cache>
                   <in-memory-format>OBJECT</in-memory-format>
@@ -51,6 +54,11 @@ final class HazelcastSubject implements CacheSubject {
                         loader.loadClass("com.hazelcast.core.HazelcastInstance")
                                 .getMethod("getMap", String.class)
                                 .invoke(instance, "bench");
+    }
+
+    @Override
+    public Map<String, Object> describe(Map<String, Object> settings) {
+        return PeerFacts.library(PeerFacts.versionOf(instance.getClass())).with(settings);
     }
 
     @Override

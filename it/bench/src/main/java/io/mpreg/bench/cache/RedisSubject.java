@@ -1,77 +1,43 @@
 package io.mpreg.bench.cache;
 
-import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.peer.PeerFacts;
+import io.mpreg.bench.peer.PeerProcess;
+import io.mpreg.bench.peer.RedisServer;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** A {@code redis-server} from the PATH on loopback, spoken to in batches of commands. */
 final class RedisSubject implements CacheSubject {
 
-    private static final int PORT = 16_379;
     private static final int PIPELINE = 100;
-    private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Process process;
+    private final RedisServer server;
+    private final String version;
     private final Socket socket;
     private final OutputStream out;
     private final InputStream in;
 
     RedisSubject(Path binary) throws IOException, InterruptedException {
-        int port = Servers.freePort(PORT);
-        process =
-                new ProcessBuilder(
-                                binary.toString(),
-                                "--port",
-                                Integer.toString(port),
-                                "--bind",
-                                "127.0.0.1",
-                                "--save",
-                                "",
-                                "--appendonly",
-                                "no")
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-        socket = connected(port);
+        version = PeerProcess.version(binary);
+        server = RedisServer.start(binary);
+        socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
         socket.setTcpNoDelay(true);
         out = new BufferedOutputStream(socket.getOutputStream(), 1 << 16);
         in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
     }
 
-    /** The binary, if it is installed. */
-    static Optional<Path> binary() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "redis-server"))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
-    private Socket connected(int port) throws IOException, InterruptedException {
-        long end = System.nanoTime() + START_LIMIT_NS;
-        while (true) {
-            try {
-                return new Socket(InetAddress.getLoopbackAddress(), port);
-            } catch (IOException e) {
-                if (!process.isAlive() || System.nanoTime() > end) {
-                    process.destroy();
-                    throw new IOException("redis-server takes no connections on " + port, e);
-                }
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
-        }
+    @Override
+    public Map<String, Object> describe(Map<String, Object> settings) {
+        return PeerFacts.server(version).with(settings);
     }
 
     @Override
@@ -144,9 +110,6 @@ final class RedisSubject implements CacheSubject {
     @Override
     public void close() throws IOException, InterruptedException {
         socket.close();
-        process.destroy();
-        if (!process.waitFor(5, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-        }
+        server.close();
     }
 }

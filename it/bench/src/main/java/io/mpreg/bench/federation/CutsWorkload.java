@@ -43,7 +43,7 @@ public final class CutsWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         String on = options.settings().getOrDefault("on", "mixed");
-        int cuts = options.number("cuts", 10);
+        int cuts = options.number("cuts", options.quick() ? 3 : 10);
         int rate = options.number("rate", 250);
         ExecutorService threads = Executors.newCachedThreadPool();
         try (LinkedServers servers = new LinkedServers(root)) {

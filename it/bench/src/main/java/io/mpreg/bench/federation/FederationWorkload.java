@@ -42,7 +42,7 @@ public final class FederationWorkload implements Workload {
         try (LinkedServers servers = new LinkedServers(root)) {
             List<NodeSpec> specs =
                     servers.chain(
-                            Map.of("a", 1, "b", options.number("nodes", 3)),
+                            Map.of("a", 1, "b", options.number("nodes", options.quick() ? 2 : 3)),
                             options.settings().getOrDefault("on", "liberty"),
                             options);
             NodeSpec source = specs.get(0);
@@ -89,8 +89,7 @@ public final class FederationWorkload implements Workload {
     private void fanOut(List<NodeSpec> specs, LinkProxy link, Options options, Lines lines)
             throws Exception {
         int subscribers = options.number("subscribers", 1_000);
-        int messages =
-                options.number("messages", options.flags().contains("--quick") ? 200 : 2_000);
+        int messages = options.number("messages", options.quick() ? 200 : 2_000);
         int bytes = options.number("bytes", 128);
         int nodes = specs.size() - 1;
         LongAdder delivered = new LongAdder();

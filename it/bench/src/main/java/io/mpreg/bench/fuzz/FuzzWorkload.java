@@ -26,7 +26,7 @@ public final class FuzzWorkload implements Workload {
 
     private static final int PORT = 9380;
     private static final double MIB = 1 << 20;
-    private static final long QUICK_S = 25;
+    private static final long QUICK_S = 5;
     private static final int SHOWN = 5;
 
     private final Servers servers;
@@ -37,12 +37,12 @@ public final class FuzzWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         Product product =
                 Product.valueOf(
                         options.settings().getOrDefault("on", "liberty").toUpperCase(Locale.ROOT));
         int frames = options.number("frames", quick ? Integer.MAX_VALUE : 10_000_000);
-        int warmUp = options.number("warm-up", quick ? 1_000_000 : 3_000_000);
+        int warmUp = options.number("warm-up", quick ? 100_000 : 3_000_000);
         int connections = options.number("connections", 16);
         int seed = options.number("seed", 1);
         Path folder = servers.folder("fuzz-" + product.label());
@@ -82,11 +82,11 @@ public final class FuzzWorkload implements Workload {
         lines.progress("warming up, then alone, then under attack");
         // The warm-up loads classes and fills caches and ring buffers, which are not leaks.
         FuzzRun raid = new FuzzRun(node.spec().port(), connections, bystander);
-        raid.run(frames.warmUp(), false, -seed, 60);
+        raid.run(frames.warmUp(), false, -seed, quick ? 2 : 60);
         long heapBefore = server.liveHeapBytes();
         long threadsBefore = server.threads();
         bystander.clear();
-        long aloneUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(quick ? 5 : 20);
+        long aloneUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(quick ? 1 : 20);
         while (System.nanoTime() < aloneUntil) {
             bystander.round();
         }
@@ -95,7 +95,7 @@ public final class FuzzWorkload implements Workload {
         long sessionsBefore = bystander.sessions();
         // Baseline: the same load with valid frames.
         bystander.clear();
-        raid.run(Long.MAX_VALUE, true, seed, quick ? 5 : 20);
+        raid.run(Long.MAX_VALUE, true, seed, quick ? 1 : 20);
         report(lines, "bystander_beside_valid_p99_ms", bystander.percentileMs(0.99), settings);
         wrong += bystander.wrong();
         TimeUnit.SECONDS.sleep(2);

@@ -148,8 +148,8 @@ public final class GateWorkload implements Workload {
             String metric,
             IntSupplier ruled,
             IntSupplier free) {
-        int rounds = options.number("rounds", options.flags().contains("--quick") ? 9 : 41);
-        long nanos = options.number("millis", 200) * 1_000_000L;
+        int rounds = options.number("rounds", options.quick() ? 9 : 41);
+        long nanos = options.number("millis", options.quick() ? 100 : 200) * 1_000_000L;
         Series with = new Series();
         Series without = new Series();
         lines.progress(way);

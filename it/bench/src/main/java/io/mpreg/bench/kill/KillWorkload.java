@@ -29,7 +29,7 @@ public final class KillWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         String on = options.settings().getOrDefault("on", "liberty");
-        int rounds = options.number("rounds", options.flags().contains("--quick") ? 3 : 200);
+        int rounds = options.number("rounds", options.quick() ? 2 : 200);
         long seed = options.number("seed", 1);
         Path data = servers.fresh("kill").resolve("data");
         KillTarget victim =

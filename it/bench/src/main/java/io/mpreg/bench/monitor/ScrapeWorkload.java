@@ -37,7 +37,7 @@ public final class ScrapeWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         int queues = options.number("queues", 1_000);
-        int rounds = options.number("rounds", options.flags().contains("--quick") ? 10 : 50);
+        int rounds = options.number("rounds", options.quick() ? 10 : 50);
         Product product =
                 Product.valueOf(
                         options.settings().getOrDefault("on", "liberty").toUpperCase(Locale.ROOT));

@@ -36,9 +36,7 @@ public final class SystemsWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        int operations =
-                options.number(
-                        "operations", options.flags().contains("--quick") ? 100_000 : 1_000_000);
+        int operations = options.number("operations", options.quick() ? 24_000 : 1_000_000);
         String on = options.settings().getOrDefault("on", "liberty");
         lines.progress("starting three nodes on " + on);
         List<RunningNode> nodes =

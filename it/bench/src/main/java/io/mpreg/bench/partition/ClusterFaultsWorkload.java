@@ -35,13 +35,12 @@ public final class ClusterFaultsWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         String on = options.settings().getOrDefault("on", "mixed");
         String chosen = options.settings().get("faults");
+        List<Fault> byDefault = quick ? List.of(Fault.KILL, Fault.CUT) : List.of(Fault.values());
         List<Fault> faults =
-                chosen == null
-                        ? List.of(Fault.values())
-                        : Stream.of(chosen.split(",")).map(Fault::of).toList();
+                chosen == null ? byDefault : Stream.of(chosen.split(",")).map(Fault::of).toList();
         int rounds = options.number("rounds", quick ? faults.size() : 100);
         int sleep = options.number("sleep", quick ? 0 : 60);
         int seed = options.number("seed", 1);

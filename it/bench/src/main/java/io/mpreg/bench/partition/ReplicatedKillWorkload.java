@@ -50,11 +50,11 @@ public final class ReplicatedKillWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         String on = options.settings().getOrDefault("on", "mixed");
-        int kills = options.number("rounds", quick ? 3 : 200);
+        int kills = options.number("rounds", quick ? 1 : 200);
         int cuts = options.number("cuts", quick ? 1 : 3);
-        int restarts = options.number("restarts", NODES);
+        int restarts = options.number("restarts", quick ? 1 : NODES);
         int rate = options.number("rate", 100);
         int seed = options.number("seed", 1);
         if (rate < 1 || rate > 100_000) {

@@ -35,6 +35,37 @@ public final class LineInput {
         }
     }
 
+    /** Returns the next byte without consuming it. */
+    public byte peek() throws IOException {
+        if (at == end) {
+            fill();
+        }
+        return buffer[at];
+    }
+
+    /** Skips all bytes up to a delimiter, and the delimiter. */
+    public void skipPast(char delimiter) throws IOException {
+        while (true) {
+            for (int i = at; i < end; i++) {
+                if (buffer[i] == delimiter) {
+                    at = i + 1;
+                    return;
+                }
+            }
+            fill();
+        }
+    }
+
+    /** Reads a decimal number. */
+    public int number() throws IOException {
+        int number = 0;
+        for (byte digit = peek(); digit >= '0' && digit <= '9'; digit = peek()) {
+            number = 10 * number + digit - '0';
+            at++;
+        }
+        return number;
+    }
+
     /** Skips bytes. */
     public void skip(int bytes) throws IOException {
         int left = bytes;

@@ -99,13 +99,15 @@ public final class NatsPipe implements AutoCloseable {
     private void read() {
         try {
             while (true) {
-                String line = in.line();
-                if (line.startsWith("MSG ")) {
-                    // MSG <subject> <subscription> <bytes>
-                    String[] words = line.split(" ");
-                    in.skip(Integer.parseInt(words[words.length - 1].trim()) + END.length);
-                    arrival.message(Integer.parseInt(words[2]));
-                } else if (line.startsWith("PING")) {
+                if (in.peek() == 'M') {
+                    // MSG <subject> <subscription> <bytes>, read without an allocation.
+                    in.skipPast(' ');
+                    in.skipPast(' ');
+                    int subscription = in.number();
+                    in.skipPast(' ');
+                    in.skip(in.number() + 2 * END.length);
+                    arrival.message(subscription);
+                } else if (in.line().startsWith("PING")) {
                     socket.getOutputStream().write("PONG\r\n".getBytes(StandardCharsets.US_ASCII));
                 }
             }

@@ -1,39 +1,29 @@
 package io.mpreg.bench.peer;
 
 import io.mpreg.bench.server.Servers;
-import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A {@code nats-server} from the PATH, with its defaults, on a loopback port. */
 public final class NatsServer implements AutoCloseable {
 
     private static final int PORT = 14_222;
-    private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Process process;
+    private final PeerProcess process;
     private final int port;
 
-    private NatsServer(Process process, int port) {
+    private NatsServer(PeerProcess process, int port) {
         this.process = process;
         this.port = port;
     }
 
     /** The binary, if it is installed. */
     public static Optional<Path> binary() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "nats-server"))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return PeerProcess.onPath("nats-server");
     }
 
     /** Starts one with a configuration file. */
@@ -92,29 +82,7 @@ public final class NatsServer implements AutoCloseable {
         List<String> line = new ArrayList<>();
         line.addAll(List.of(binary.toString(), "-a", "127.0.0.1", "-p", Integer.toString(port)));
         line.addAll(more);
-        Process process =
-                new ProcessBuilder(line)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-        long end = System.nanoTime() + START_LIMIT_NS;
-        while (!answers(port)) {
-            if (!process.isAlive() || System.nanoTime() > end) {
-                process.destroy();
-                throw new IOException("nats-server does not take connections on port " + port);
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
-        return new NatsServer(process, port);
-    }
-
-    private static boolean answers(int port) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return new NatsServer(PeerProcess.start(line, port), port);
     }
 
     /** Returns the URL for clients. */
@@ -124,9 +92,6 @@ public final class NatsServer implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        process.destroy();
-        if (!process.waitFor(5, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-        }
+        process.close();
     }
 }

@@ -36,6 +36,18 @@ public final class PeerLibrary {
         return jars().map(jars -> new AdapterLoader(jars, adapters));
     }
 
+    /** Returns the version of a peer that has been loaded. */
+    public String version() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return PeerFacts.versionIn(
+                    files.map(jar -> jar.getFileName().toString())
+                            .filter(jar -> jar.startsWith(folder.getFileName() + "-"))
+                            .sorted()
+                            .findFirst()
+                            .orElse(""));
+        }
+    }
+
     private Optional<URL[]> jars() throws IOException, InterruptedException {
         if (!Files.isDirectory(folder) && !fetch()) {
             return Optional.empty();

@@ -1,11 +1,8 @@
 package io.mpreg.bench.peer;
 
 import io.mpreg.bench.server.Servers;
-import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -30,8 +26,6 @@ public final class RabbitServer implements AutoCloseable {
 
     private static final int PORT = 15_672;
     private static final int NAMES_PORT = 14_369;
-    private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(90);
-    private static final long STOP_S = 20;
 
     private static final String SHOVEL_FILE = "advanced.config";
     private static final String SHOVEL =
@@ -47,33 +41,36 @@ public final class RabbitServer implements AutoCloseable {
               {ack_mode, no_ack}, {reconnect_delay, 1}]}]}]}].
             """;
 
-    private final Process process;
+    private final List<PeerProcess> processes = new ArrayList<>();
+    private final Path console;
     private final Map<String, String> environment;
     private final int port;
 
-    private RabbitServer(Process process, Map<String, String> environment, int port) {
-        this.process = process;
+    private RabbitServer(
+            PeerProcess process, Path console, Map<String, String> environment, int port) {
+        processes.add(process);
+        this.console = console;
         this.environment = environment;
         this.port = port;
     }
 
     /** The binary, if it is installed. */
     public static Optional<Path> binary() {
-        return onPath().map(found -> Files.isExecutable(PACKAGED) ? PACKAGED : found);
-    }
-
-    private static Optional<Path> onPath() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "rabbitmq-server"))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return PeerProcess.onPath("rabbitmq-server")
+                .map(found -> Files.isExecutable(PACKAGED) ? PACKAGED : found);
     }
 
     /** Starts one over an empty folder and waits until it takes connections. */
     public static RabbitServer start(Path binary, Path folder)
             throws IOException, InterruptedException {
-        return start(
-                binary, folder, folder.toString(), "" + Servers.freePort(NAMES_PORT), List.of());
+        // Erlang would start its port mapper as a daemon, which outlives the benchmark.
+        int port = Servers.freePort(NAMES_PORT);
+        PeerProcess mapper =
+                PeerProcess.start(
+                        List.of("epmd", "-address", "127.0.0.1", "-port", "" + port), port);
+        RabbitServer server = start(binary, folder, folder.toString(), "" + port, List.of());
+        server.processes.add(mapper);
+        return server;
     }
 
     /** Starts a further node of this one's cluster. Close it before this one. */
@@ -135,21 +132,13 @@ public final class RabbitServer implements AutoCloseable {
                         Map.entry("RABBITMQ_ADVANCED_CONFIG_FILE", shovel.toString()),
                         Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
                         Map.entry("ERL_EPMD_PORT", namesPort));
+        Path console = folder.resolve("console.log");
         ProcessBuilder builder =
                 new ProcessBuilder(binary.toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("console.log").toFile());
+                        .redirectOutput(console.toFile());
         builder.environment().putAll(environment);
-        RabbitServer server = new RabbitServer(builder.start(), environment, port);
-        long end = System.nanoTime() + START_LIMIT_NS;
-        while (!answers(port)) {
-            if (!server.process.isAlive() || System.nanoTime() > end) {
-                server.close();
-                throw new IOException("rabbitmq-server does not start, see " + folder);
-            }
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
-        return server;
+        return new RabbitServer(PeerProcess.start(builder, port), console, environment, port);
     }
 
     /**
@@ -161,36 +150,22 @@ public final class RabbitServer implements AutoCloseable {
         return start(binary, folder);
     }
 
-    private static boolean answers(int port) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     /** Returns the loopback port. */
     public int port() {
         return port;
     }
 
+    /** Returns the version in the server's banner. */
+    public String version() throws IOException {
+        return PeerFacts.versionIn(
+                Files.readString(console, StandardCharsets.ISO_8859_1)
+                        .replaceFirst("(?s).*?## +RabbitMQ ", ""));
+    }
+
     @Override
-    public void close() throws IOException, InterruptedException {
-        // The script waits for the server, which stops when it is asked to.
-        process.descendants()
-                .filter(child -> child.info().command().orElse("").endsWith("beam.smp"))
-                .forEach(ProcessHandle::destroy);
-        if (!process.waitFor(STOP_S, TimeUnit.SECONDS)) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+    public void close() throws InterruptedException {
+        for (PeerProcess process : processes) {
+            process.close();
         }
-        // Erlang's port mapper is a separate process that would keep running.
-        ProcessBuilder names =
-                new ProcessBuilder("epmd", "-kill")
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        names.environment().putAll(environment);
-        names.start().waitFor();
     }
 }

@@ -84,10 +84,11 @@ final class RedisCarrier implements Carrier {
             throws IOException {
         int next = 0;
         while (true) {
-            in.line();
+            in.skipPast('\n');
             for (int i = 0; i < 4; i++) {
-                int length = Integer.parseInt(in.line().trim().substring(1));
-                in.skip(length + 2);
+                // $<length>, and the text, each with CR and LF.
+                in.skipPast('$');
+                in.skip(in.number() + 4);
             }
             tally.received(first + next);
             next = (next + 1) % each;
@@ -96,7 +97,7 @@ final class RedisCarrier implements Carrier {
 
     private static void ignore(LineInput in) throws IOException {
         while (true) {
-            in.line();
+            in.skipPast('\n');
         }
     }
 

@@ -33,7 +33,7 @@ public final class SeamWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int messages = options.number("messages", quick ? 200_000 : 1_000_000);
         int returns = options.number("resubscriptions", 100);
         int each = messages / PUBLISHERS;

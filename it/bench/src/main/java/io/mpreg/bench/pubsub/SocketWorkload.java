@@ -3,6 +3,7 @@ package io.mpreg.bench.pubsub;
 import static java.util.Objects.requireNonNull;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.WarmUp;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Application;
@@ -92,12 +93,12 @@ public final class SocketWorkload implements Workload {
 
     private static void rounds(Options options, Lines lines, List<TopicSubject> contenders)
             throws Exception {
-        boolean quick = options.flags().contains("--quick");
-        int rounds = options.number("rounds", 5);
-        int seconds = options.number("seconds", quick ? 1 : 5);
+        boolean quick = options.quick();
+        int rounds = options.number("rounds", quick ? 3 : 5);
+        double seconds = options.seconds("seconds", quick ? 0.5 : 5);
         lines.progress("warming up");
         for (TopicSubject contender : contenders) {
-            contender.flow().run(quick ? 3 : 10);
+            contender.flow().run(WarmUp.seconds(options, contender.name()));
         }
         for (int round = 1; round <= rounds; round++) {
             StringBuilder said = new StringBuilder("round " + round + " of " + rounds);

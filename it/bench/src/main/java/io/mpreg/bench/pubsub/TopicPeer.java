@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
 /** A third-party broker, used over TCP with its own client. */
 public interface TopicPeer extends AutoCloseable {
 
-    /** Artemis, in this process and not started yet; empty if it is unavailable. */
+    /** Artemis, not started yet; empty if it is unavailable. */
     static Optional<TopicPeer> artemis(Path root) throws Exception {
         return load(root, "artemis", "ArtemisTopics");
     }

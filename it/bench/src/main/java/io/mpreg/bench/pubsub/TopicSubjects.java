@@ -2,12 +2,15 @@ package io.mpreg.bench.pubsub;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.peer.NatsServer;
+import io.mpreg.bench.peer.PeerFacts;
+import io.mpreg.bench.peer.PeerProcess;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.peer.RedisServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Servers;
 import io.nats.client.Nats;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -16,7 +19,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /** The brokers of one measurement, each with a publisher and subscribers. */
@@ -73,13 +75,13 @@ final class TopicSubjects implements AutoCloseable {
         if (raw) {
             add(
                     "nats",
-                    Map.of("client", "raw, large buffers"),
+                    facts(binary).with(Map.of("client", "raw, large buffers")),
                     tally -> new NatsCarrier(server.url(), bytes, connections, each, tally));
         }
         if (whole) {
             add(
                     "jnats",
-                    Map.of("client", "jnats " + Nats.CLIENT_VERSION),
+                    facts(binary).with(Map.of("client", "jnats " + Nats.CLIENT_VERSION)),
                     tally ->
                             new NatsClientCarrier(
                                     server.url(),
@@ -99,17 +101,17 @@ final class TopicSubjects implements AutoCloseable {
             open.push(server);
             add(
                     "redis",
-                    Map.of("client", "raw, large buffers"),
+                    facts(binary).with(Map.of("client", "raw, large buffers")),
                     tally -> new RedisCarrier(server.port(), bytes, connections, each, tally));
         }
     }
 
     void artemis(Path root) throws Exception {
-        embedded("artemis", () -> TopicPeer.artemis(root));
+        fromMaven("artemis", () -> TopicPeer.artemis(root));
     }
 
-    /** Adds a broker that runs in this process. */
-    void embedded(String name, Callable<Optional<TopicPeer>> load) throws Exception {
+    /** Adds a broker whose jars come from Maven. */
+    void fromMaven(String name, Callable<Optional<TopicPeer>> load) throws Exception {
         Optional<TopicPeer> found = options.measures(name) ? load.call() : Optional.empty();
         if (takesPart(name, found.isPresent(), "its jars cannot be fetched with Maven")) {
             TopicPeer peer = found.orElseThrow();
@@ -135,7 +137,7 @@ final class TopicSubjects implements AutoCloseable {
             rabbit.start(server.port());
             add(
                     "rabbitmq",
-                    rabbit.settings(),
+                    PeerFacts.server(server.version()).with(rabbit.settings()),
                     tally -> rabbit.carrier(bytes, connections, each, tally::received));
         }
     }
@@ -162,7 +164,13 @@ final class TopicSubjects implements AutoCloseable {
                                 "leafnodes { remotes: [{url: 'nats://" + address + "'}] }"));
         open.push(leaf);
         Map<String, Object> settings =
-                Map.of("link", "leaf node", "client", "jnats " + Nats.CLIENT_VERSION);
+                facts(binary)
+                        .with(
+                                Map.of(
+                                        "link",
+                                        "leaf node",
+                                        "client",
+                                        "jnats " + Nats.CLIENT_VERSION));
         add(
                 "nats",
                 settings,
@@ -193,7 +201,7 @@ final class TopicSubjects implements AutoCloseable {
             open.push(near);
             TopicPeer rabbit = found.orElseThrow();
             rabbit.start(near.port());
-            Map<String, Object> settings = new TreeMap<>(rabbit.settings());
+            Map<String, Object> settings = PeerFacts.server(near.version()).with(rabbit.settings());
             settings.put("link", "shovel, no-ack");
             add(
                     "rabbitmq",
@@ -201,6 +209,10 @@ final class TopicSubjects implements AutoCloseable {
                     tally -> rabbit.carrierTo(far.port(), bytes, tally::received));
             add("rabbitmq", settings, tally -> rabbit.carrier(bytes, 1, 1, tally::received));
         }
+    }
+
+    private static PeerFacts facts(Optional<Path> binary) throws IOException {
+        return PeerFacts.server(PeerProcess.version(binary.orElseThrow()));
     }
 
     private boolean takesPart(String peer, boolean isThere, String otherwise) {

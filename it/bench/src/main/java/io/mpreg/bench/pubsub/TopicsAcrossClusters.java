@@ -60,8 +60,8 @@ public final class TopicsAcrossClusters {
     }
 
     private static void rounds(List<Hop> hops, Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
-        int samples = options.number("samples", quick ? 200 : 2_000);
+        boolean quick = options.quick();
+        int samples = options.number("samples", quick ? 100 : 2_000);
         lines.progress("warming up");
         for (Hop hop : hops) {
             double seconds = options.number("warmup", quick ? 2 : 16);
@@ -72,7 +72,9 @@ public final class TopicsAcrossClusters {
         int rounds = options.number("rounds", quick ? 3 : 9);
         for (int round = 1; round <= rounds; round++) {
             for (Hop hop : hops) {
-                hop.far().rates().add(hop.far().flow().run(options.number("seconds", 1)));
+                hop.far()
+                        .rates()
+                        .add(hop.far().flow().run(options.seconds("seconds", quick ? 0.4 : 1)));
                 hop.added()
                         .add(
                                 hop.far().flow().medianLatency(samples)

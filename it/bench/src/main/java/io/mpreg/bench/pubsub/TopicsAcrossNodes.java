@@ -29,8 +29,11 @@ public final class TopicsAcrossNodes {
         try (TopicSubjects lineup = new TopicSubjects(options, lines, bytes, 1, 1)) {
             lineup.mpreg("mpreg", first, second, "far");
             lineup.mpreg(SAME_NODE, first, first, "near");
-            lineup.embedded("hazelcast", () -> TopicPeer.hazelcast(root));
-            lineup.embedded("artemis", () -> TopicPeer.artemisCluster(root));
+            lineup.fromMaven("hazelcast", () -> TopicPeer.hazelcast(root));
+            lineup.fromMaven("artemis", () -> TopicPeer.artemisCluster(root));
+            for (TopicSubject subject : lineup.contenders()) {
+                subject.flow().awaitRoute();
+            }
             rounds(options, lines, lineup.contenders());
             print(
                     lines,
@@ -47,7 +50,7 @@ public final class TopicsAcrossNodes {
 
     private static void rounds(Options options, Lines lines, List<TopicSubject> subjects)
             throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         lines.progress("topics: warming up");
         // Twice, because each subject makes the JIT compiler redo code that they share.
         for (int pass = 0; pass < 2; pass++) {
@@ -59,7 +62,8 @@ public final class TopicsAcrossNodes {
         for (int round = 1; round <= rounds; round++) {
             StringBuilder said = new StringBuilder("topics: round " + round + " of " + rounds);
             for (TopicSubject subject : subjects) {
-                subject.rates().add(subject.flow().run(options.number("seconds", 1)));
+                subject.rates()
+                        .add(subject.flow().run(options.seconds("seconds", quick ? 0.4 : 1)));
                 said.append(", " + subject.name() + " " + Math.round(subject.rates().last()));
             }
             lines.progress(said.toString());

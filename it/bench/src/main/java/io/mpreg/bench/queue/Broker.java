@@ -3,6 +3,12 @@ package io.mpreg.bench.queue;
 /** A durable queue with one producer and one consumer that acknowledges each message. */
 public interface Broker extends AutoCloseable {
 
+    /**
+     * The messages that a peer's consumer acknowledges together, if its protocol allows that.
+     * MPREG's client gathers acknowledgements by itself.
+     */
+    int ACKNOWLEDGED_TOGETHER = 64;
+
     /** Sends one message and reports the broker's confirmation to the callback. */
     void send(Confirmation confirmation) throws Exception;
 

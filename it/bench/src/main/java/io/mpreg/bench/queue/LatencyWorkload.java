@@ -14,11 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The latency of an in-process durable send, beside a bare force on the same disk. */
 public final class LatencyWorkload implements Workload {
 
-    private static final int ARTEMIS_PORT = 9490;
     private static final double RAW_TARGET = 1.5;
     private static final double ARTEMIS_TARGET = 1.0;
 
@@ -30,7 +30,7 @@ public final class LatencyWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int rounds = options.number("rounds", 5);
         int sends = options.number("sends", quick ? 1_000 : 5_000);
         int bytes = options.number("bytes", 1024);
@@ -49,15 +49,16 @@ public final class LatencyWorkload implements Workload {
                 subjects.add(new Subject("raw-force", raw));
             }
             if (options.measures("artemis")) {
-                Optional<EmbeddedBroker> artemis = EmbeddedBroker.artemis(root);
+                Optional<QueuePeer> artemis = QueuePeer.artemis(root);
                 if (artemis.isPresent()) {
-                    artemis.get()
-                            .start(
-                                    folder.resolve("artemis"),
-                                    Servers.freePort(ARTEMIS_PORT),
-                                    RawForce.nanos(folder));
+
                     open.push(artemis.get());
-                    subjects.add(new Subject("artemis", artemis.get().blocking(bytes)));
+                    Subject peer =
+                            new Subject(
+                                    "artemis",
+                                    artemis.get().blocking(folder.resolve("artemis"), bytes));
+                    peer.facts.putAll(artemis.get().facts(false).with(Map.of()));
+                    subjects.add(peer);
                 } else {
                     lines.skipped("artemis", "not installed");
                 }
@@ -96,8 +97,10 @@ public final class LatencyWorkload implements Workload {
         lines.result("latency_p50_us", mpreg.p50, settings);
         lines.result("latency_p99_us", mpreg.p99, settings);
         for (Subject peer : subjects.subList(1, subjects.size())) {
-            lines.peer(peer.name, "latency_p50_us", peer.p50, settings);
-            lines.peer(peer.name, "latency_p99_us", peer.p99, settings);
+            Map<String, Object> all = new LinkedHashMap<>(settings);
+            all.putAll(peer.facts);
+            lines.peer(peer.name, "latency_p50_us", peer.p50, all);
+            lines.peer(peer.name, "latency_p99_us", peer.p99, all);
             boolean raw = peer.name.equals("raw-force");
             lines.ratio(
                     "latency_p50_us",
@@ -110,6 +113,7 @@ public final class LatencyWorkload implements Workload {
 
     private static final class Subject {
         final String name;
+        final Map<String, Object> facts = new TreeMap<>();
         final Series p50 = new Series();
         final Series p99 = new Series();
         private final BlockingSender sender;

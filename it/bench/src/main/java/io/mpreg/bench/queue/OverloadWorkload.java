@@ -6,6 +6,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.bench.Options;
+import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
@@ -47,12 +48,15 @@ public final class OverloadWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
-        int rounds = options.number("rounds", 5);
-        int seconds = options.number("seconds", quick ? 2 : 10);
+        boolean quick = options.quick();
+        int rounds = options.number("rounds", quick ? 3 : 5);
+        int seconds = options.number("seconds", quick ? 1 : 10);
         int bytes = options.number("bytes", 1024);
         int times = options.number("times", 5);
-        String way = options.settings().getOrDefault("way", QueueSubject.IN_VM);
+        String way = options.choice("way", QueueSubject.IN_VM, QueueSubject.SOCKET);
+        if (way.equals(QueueSubject.IN_VM) && options.settings().containsKey("on")) {
+            throw new UsageException("--set on needs --set way=socket");
+        }
         try (OverloadNode node = node(way, options, lines)) {
             QueueClient queues = node.client("bench");
             List<QueueClient> offering = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.mpreg.bench.queue;
 
 import io.mpreg.bench.report.Series;
+import java.util.Map;
 
 /**
  * One broker in a comparison.
@@ -8,10 +9,17 @@ import io.mpreg.bench.report.Series;
  * @param name the name in the results
  * @param way {@code in-vm} or {@code socket}
  * @param guarantee the durability that its confirmations promise
+ * @param settings settings specific to this broker
  * @param stream the load generator
  * @param rates messages per second in each round
  */
-record QueueSubject(String name, String way, String guarantee, SendLoop stream, Series rates) {
+record QueueSubject(
+        String name,
+        String way,
+        String guarantee,
+        Map<String, Object> settings,
+        SendLoop stream,
+        Series rates) {
 
     static final String IN_VM = "in-vm";
     static final String SOCKET = "socket";

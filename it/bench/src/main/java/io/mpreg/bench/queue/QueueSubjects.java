@@ -3,6 +3,8 @@ package io.mpreg.bench.queue;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.bench.peer.NatsServer;
+import io.mpreg.bench.peer.PeerFacts;
+import io.mpreg.bench.peer.PeerProcess;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
@@ -31,7 +33,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class QueueSubjects implements AutoCloseable {
 
     private static final int PORT = 9480;
-    private static final int ARTEMIS_PORT = 9490;
     private static final int NATS_ROUTE_PORT = 9590;
     private static final String FORCED = "forced before it is confirmed";
 
@@ -63,8 +64,7 @@ final class QueueSubjects implements AutoCloseable {
     void node() {
         EngineNode node = new EngineNode(folder.resolve("node"));
         open.push(node);
-        add(
-                QueueSubject.MPREG,
+        addMpreg(
                 QueueSubject.IN_VM,
                 FORCED,
                 acknowledged ->
@@ -80,8 +80,7 @@ final class QueueSubjects implements AutoCloseable {
         EngineNode node = new EngineNode(folder.resolve("node"));
         open.push(node);
         for (SendStrategy strategy : SendStrategy.values()) {
-            add(
-                    QueueSubject.MPREG,
+            addMpreg(
                     strategy.name(),
                     FORCED,
                     n -> brokers.open(node.queues("routing"), strategy, n));
@@ -106,8 +105,7 @@ final class QueueSubjects implements AutoCloseable {
         open.push(() -> servers.stop(node));
         RemoteMpregClient sender = connect(node, "sender");
         RemoteMpregClient receiver = connect(node, "receiver");
-        add(
-                QueueSubject.MPREG,
+        addMpreg(
                 QueueSubject.SOCKET,
                 FORCED,
                 acknowledged ->
@@ -148,8 +146,7 @@ final class QueueSubjects implements AutoCloseable {
                                                     == way.equals(QueueSubject.SOCKET))
                             .findFirst()
                             .orElseThrow();
-            add(
-                    QueueSubject.MPREG,
+            addMpreg(
                     way,
                     FORCED + ", on a majority",
                     n ->
@@ -181,10 +178,13 @@ final class QueueSubjects implements AutoCloseable {
             open.push(server);
             urls.put("nats" + i, server.url());
         }
-        add(
+        addPeer(
                 "nats",
                 QueueSubject.SOCKET,
-                "written on a majority, forced every two minutes",
+                new PeerFacts(
+                        PeerProcess.version(binary.get()),
+                        "written on a majority, forced every two minutes",
+                        true),
                 n -> new JetStreamBroker(JetStreamBroker.leaderOfNewStream(urls), size, bytes, n));
     }
 
@@ -196,24 +196,31 @@ final class QueueSubjects implements AutoCloseable {
         return client;
     }
 
-    /** Artemis in this process, used without a network, over TCP, or both ways. */
+    /** Artemis in this process, in one of its own over TCP, or both. */
     void artemis(boolean inVm, boolean socket) throws Exception {
-        Optional<EmbeddedBroker> found = EmbeddedBroker.artemis(root);
+        Optional<QueuePeer> found = QueuePeer.artemis(root);
         if (found.isEmpty()) {
             lines.skipped("artemis", "not installed");
             return;
         }
         lines.progress("starting artemis");
-        EmbeddedBroker artemis = found.get();
-        artemis.start(
-                folder.resolve("artemis"), Servers.freePort(ARTEMIS_PORT), RawForce.nanos(folder));
+        QueuePeer artemis = found.get();
+
         open.push(artemis);
-        String guarantee = FORCED + "; NIO journal";
+
         if (inVm) {
-            add("artemis", QueueSubject.IN_VM, guarantee, n -> artemis.inProcess(bytes, n));
+            addPeer(
+                    "artemis",
+                    QueueSubject.IN_VM,
+                    artemis.facts(false),
+                    n -> artemis.inProcess(folder.resolve("artemis-vm"), bytes, n));
         }
         if (socket) {
-            add("artemis", QueueSubject.SOCKET, guarantee, n -> artemis.overTcp(bytes, n));
+            addPeer(
+                    "artemis",
+                    QueueSubject.SOCKET,
+                    artemis.facts(true),
+                    n -> artemis.overTcp(folder.resolve("artemis"), bytes, n));
         }
     }
 
@@ -241,10 +248,10 @@ final class QueueSubjects implements AutoCloseable {
             return;
         }
         open.push(server);
-        add(
+        addPeer(
                 name,
                 QueueSubject.SOCKET,
-                guarantee,
+                new PeerFacts(PeerProcess.version(binary), guarantee, true),
                 n -> new JetStreamBroker(server.url(), 1, bytes, n));
     }
 
@@ -269,23 +276,41 @@ final class QueueSubjects implements AutoCloseable {
             open.push(others.get(i - 1));
         }
         RabbitQueues rabbit = client.get();
-        add(
+        addPeer(
                 "rabbitmq",
                 QueueSubject.SOCKET,
-                FORCED + "; quorum queue of " + (nodes == 1 ? "one node" : nodes + " nodes"),
+                new PeerFacts(
+                        server.version(),
+                        FORCED
+                                + "; quorum queue of "
+                                + (nodes == 1 ? "one node" : nodes + " nodes"),
+                        true),
                 n -> rabbit.quorumQueue(server.port(), bytes, n));
         for (RabbitServer other : others) {
             other.checkHasReplica();
         }
     }
 
-    private void add(String name, String way, String guarantee, Making making) {
+    private void addMpreg(String way, String guarantee, Making making) {
+        add(QueueSubject.MPREG, way, guarantee, Map.of(), making);
+    }
+
+    private void addPeer(String name, String way, PeerFacts facts, Making making) {
+        add(name, way, facts.durability(), facts.with(Map.of()), making);
+    }
+
+    private void add(
+            String name,
+            String way,
+            String guarantee,
+            Map<String, Object> settings,
+            Making making) {
         try {
             AtomicLong acknowledged = new AtomicLong();
             Broker broker = making.with(acknowledged);
             open.push(broker);
             SendLoop stream = new SendLoop(broker, acknowledged, inFlight);
-            contenders.add(new QueueSubject(name, way, guarantee, stream, new Series()));
+            contenders.add(new QueueSubject(name, way, guarantee, settings, stream, new Series()));
         } catch (Exception e) {
             throw new IllegalStateException("cannot use " + name, e);
         }

@@ -1,6 +1,7 @@
 package io.mpreg.bench.queue;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.WarmUp;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Product;
@@ -24,9 +25,9 @@ public final class QueueWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
-        String ways = options.settings().getOrDefault("ways", "in-vm,socket");
+        List<String> ways = options.choices("ways", QueueSubject.IN_VM, QueueSubject.SOCKET);
         boolean inVm = ways.contains(QueueSubject.IN_VM);
         boolean socket = ways.contains(QueueSubject.SOCKET);
         int bytes = options.number("bytes", 1024);
@@ -47,9 +48,14 @@ public final class QueueWorkload implements Workload {
             if (socket && options.measures("rabbitmq")) {
                 line.rabbitMq(1);
             }
-            int rounds = options.number("rounds", 5);
-            double warmUp = options.number("warm-up", quick ? 2 : 10);
-            double seconds = options.number("seconds", quick ? 1 : 5);
+            int rounds = options.number("rounds", quick ? 3 : 5);
+            // In one process there is half as much code to compile.
+            ToDoubleFunction<QueueSubject> warmUp =
+                    one ->
+                            quick && one.way().equals(QueueSubject.IN_VM)
+                                    ? options.seconds("warm-up", 4)
+                                    : WarmUp.seconds(options, one.name());
+            double seconds = options.seconds("seconds", quick ? 0.5 : 5);
             rounds(lines, line.contenders(), warmUp, seconds, rounds);
             Map<String, Object> settings = new LinkedHashMap<>();
             settings.put("bytes", bytes);
@@ -60,11 +66,15 @@ public final class QueueWorkload implements Workload {
     }
 
     static void rounds(
-            Lines lines, List<QueueSubject> contenders, double warmUp, double seconds, int rounds)
+            Lines lines,
+            List<QueueSubject> contenders,
+            ToDoubleFunction<QueueSubject> warmUp,
+            double seconds,
+            int rounds)
             throws Exception {
         lines.progress("warming up");
         for (QueueSubject contender : contenders) {
-            contender.stream().run(warmUp);
+            contender.stream().run(warmUp.applyAsDouble(contender));
         }
         for (int round = 1; round <= rounds; round++) {
             StringBuilder said = new StringBuilder("round " + round + " of " + rounds);
@@ -86,6 +96,7 @@ public final class QueueWorkload implements Workload {
             Map<String, Object> all = new LinkedHashMap<>(settings);
             all.put("way", one.way());
             all.put("guarantee", one.guarantee());
+            all.putAll(one.settings());
             if (one.isMpreg()) {
                 lines.result("messages_per_s", one.rates(), all);
             } else {

@@ -23,8 +23,9 @@ public final class ReplicatedQueueWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         String on = options.settings().getOrDefault("on", "liberty");
+        List<String> ways = options.choices("ways", QueueSubject.SOCKET, "follower");
         int bytes = options.number("bytes", 1024);
         int inFlight = options.number("in-flight", 512);
         try (QueueSubjects subjects = new QueueSubjects(root, lines, bytes, inFlight)) {
@@ -34,20 +35,13 @@ public final class ReplicatedQueueWorkload implements Workload {
             if (options.measures("rabbitmq")) {
                 subjects.rabbitMq(NODES);
             }
-            subjects.cluster(
-                    on,
-                    NODES,
-                    options.number("port", PORT),
-                    List.of(
-                            options.settings()
-                                    .getOrDefault("ways", "socket,follower")
-                                    .split(",", -1)));
+            subjects.cluster(on, NODES, options.number("port", PORT), ways);
             QueueWorkload.rounds(
                     lines,
                     subjects.contenders(),
-                    options.number("warm-up", quick ? 3 : 60),
-                    options.number("seconds", quick ? 1 : 4),
-                    options.number("rounds", 5));
+                    one -> options.seconds("warm-up", quick ? 2 : 60),
+                    options.seconds("seconds", quick ? 0.5 : 4),
+                    options.number("rounds", quick ? 3 : 5));
             QueueWorkload.print(
                     lines,
                     subjects.contenders(),

@@ -33,7 +33,7 @@ public final class RoutedWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int bytes = options.number("bytes", 256);
         int inFlight = options.number("in-flight", 2048);
         int queues = options.number("queues", 2);
@@ -51,9 +51,9 @@ public final class RoutedWorkload implements Workload {
             QueueWorkload.rounds(
                     lines,
                     subjects.contenders(),
-                    options.number("warm-up", quick ? 1 : 4),
-                    options.number("seconds", quick ? 1 : 2),
-                    options.number("rounds", 5));
+                    one -> options.seconds("warm-up", quick ? 1 : 4),
+                    options.seconds("seconds", quick ? 0.25 : 2),
+                    options.number("rounds", quick ? 3 : 5));
             for (QueueSubject one : subjects.contenders()) {
                 lines.result(
                         "sends_per_s",

@@ -46,7 +46,7 @@ public final class RedeployWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
-        int times = options.number("times", options.flags().contains("--quick") ? 3 : 20);
+        int times = options.number("times", options.quick() ? MOST_LOADERS : 20);
         Path folder = servers.folder("redeploy");
         RunningNode node =
                 servers.start(

@@ -1,4 +1,7 @@
-/** The lines that a benchmark prints. */
+/**
+ * The lines that a benchmark prints. Workloads write them through {@code Lines}; the suite and the
+ * page read them through {@code RunFile}.
+ */
 @NullMarked
 package io.mpreg.bench.report;
 

@@ -36,7 +36,7 @@ public final class RestartWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
-        int rounds = options.number("rounds", options.flags().contains("--quick") ? 2 : 10);
+        int rounds = options.number("rounds", options.quick() ? 1 : 10);
         int seed = options.number("seed", 1);
         Random random = new Random(seed);
         Path folder = servers.fresh("restart");

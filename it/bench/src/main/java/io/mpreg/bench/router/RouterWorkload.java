@@ -33,7 +33,7 @@ public final class RouterWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int patterns = options.number("patterns", quick ? 100_000 : 500_000);
         int rounds = options.number("rounds", quick ? 3 : 5);
         int perRound = options.number("topics", quick ? 100_000 : 200_000);

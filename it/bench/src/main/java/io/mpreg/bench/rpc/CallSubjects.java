@@ -3,6 +3,8 @@ package io.mpreg.bench.rpc;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.peer.NatsServer;
+import io.mpreg.bench.peer.PeerFacts;
+import io.mpreg.bench.peer.PeerProcess;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.client.MpregClients;
@@ -85,7 +87,8 @@ final class CallSubjects implements AutoCloseable {
         subjects.add(
                 new CallSubject(
                         "nats",
-                        Map.of("client", "jnats, request/reply"),
+                        PeerFacts.server(PeerProcess.version(binary.orElseThrow()))
+                                .with(Map.of("client", "jnats, request/reply")),
                         () -> asking.request(FUNCTION, raw)));
     }
 
@@ -120,7 +123,11 @@ final class CallSubjects implements AutoCloseable {
             CallPeer rabbit = found.orElseThrow();
             rabbit.start(bytes);
             open.push(rabbit);
-            subjects.add(new CallSubject("rabbitmq", rabbit.settings(), rabbit::call));
+            subjects.add(
+                    new CallSubject(
+                            "rabbitmq",
+                            PeerFacts.server(server.version()).with(rabbit.settings()),
+                            rabbit::call));
         }
     }
 

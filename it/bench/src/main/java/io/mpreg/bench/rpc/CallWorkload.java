@@ -1,6 +1,7 @@
 package io.mpreg.bench.rpc;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.WarmUp;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Application;
@@ -66,15 +67,15 @@ public final class CallWorkload implements Workload {
 
     private static void rounds(Options options, Lines lines, List<CallSubject> subjects)
             throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int rounds = options.number("rounds", quick ? 3 : 5);
         int calls = options.number("calls", quick ? 1000 : 5000);
-        int seconds = options.number("seconds", quick ? 1 : 5);
+        double seconds = options.seconds("seconds", quick ? 0.7 : 5);
         int callers = options.number("callers", 64);
         lines.progress("warming up");
         for (CallSubject subject : subjects) {
             Callers.latency(subject.callee(), calls);
-            Callers.throughput(subject.callee(), callers, quick ? 2 : 10);
+            Callers.throughput(subject.callee(), callers, WarmUp.seconds(options, subject.name()));
         }
         for (int round = 1; round <= rounds; round++) {
             lines.progress("round " + round + " of " + rounds);

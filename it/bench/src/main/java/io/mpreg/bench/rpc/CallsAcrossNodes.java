@@ -28,7 +28,7 @@ public final class CallsAcrossNodes {
             throws Exception {
         int bytes = options.number("bytes", 128);
         int callers = options.number("callers", 64);
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         try (CallSubjects lineup = new CallSubjects(options, lines, bytes)) {
             lineup.mpreg("mpreg", "bench.far", first, second);
             lineup.mpreg(SAME_NODE, "bench.near", first, first);
@@ -48,7 +48,8 @@ public final class CallsAcrossNodes {
                 lines.progress("calls: round " + round + " of " + rounds);
                 for (CallSubject subject : subjects) {
                     subject.latency().add(Callers.latency(subject.callee(), calls));
-                    subject.throughput().add(Callers.throughput(subject.callee(), callers, 0.5));
+                    subject.throughput()
+                            .add(Callers.throughput(subject.callee(), callers, quick ? 0.2 : 0.5));
                 }
             }
             print(

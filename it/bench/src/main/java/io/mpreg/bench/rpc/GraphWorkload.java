@@ -37,7 +37,7 @@ public final class GraphWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int rounds = options.number("rounds", quick ? 3 : 7);
         int runs = options.number("runs", quick ? 10 : 40);
         UnevenGraph graph =

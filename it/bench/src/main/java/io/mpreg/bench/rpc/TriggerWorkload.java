@@ -65,9 +65,9 @@ public final class TriggerWorkload implements Workload {
 
     static void compare(MpregClient provider, MpregClient caller, Options options, Lines lines)
             throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int callers = options.number("callers", 64);
-        int seconds = options.number("seconds", quick ? 1 : 5);
+        double seconds = options.seconds("seconds", quick ? 0.7 : 5);
         provider.rpc()
                 .register(
                         FunctionSpec.named(FUNCTION)

@@ -1,10 +1,12 @@
 package io.mpreg.bench.server;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,19 @@ public record BuildTree(Path root) {
 
     Path wildfly() {
         return only(root.resolve("liberty-config/target"), "wildfly-[0-9].*");
+    }
+
+    /** Returns the version of an application server. */
+    public String version(Product product) throws IOException {
+        if (product == Product.WILDFLY) {
+            return wildfly().getFileName().toString().substring("wildfly-".length());
+        }
+        Properties properties = new Properties();
+        try (InputStream in =
+                Files.newInputStream(liberty().resolve("lib/versions/openliberty.properties"))) {
+            properties.load(in);
+        }
+        return properties.getProperty("com.ibm.websphere.productVersion", "unknown");
     }
 
     Path wildflyModule() {

@@ -114,7 +114,9 @@ public final class Servers {
     /** Starts an installed server, which may have run before, and waits until it is ready. */
     public RunningNode run(NodeSpec spec, List<String> jvmOptions)
             throws IOException, InterruptedException {
-        Process process = Launcher.of(spec.product(), tree).launch(spec, jvmOptions);
+        Process process =
+                Launcher.of(spec.product(), tree)
+                        .launch(spec, QuickStart.complete(tree, spec.product(), jvmOptions));
         remember(process.toHandle());
         try {
             new Readiness().await(spec, process.toHandle(), START_LIMIT);

@@ -32,9 +32,9 @@ public final class SlowWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
-        int rounds = options.number("rounds", quick ? 3 : 6);
-        int messages = options.number("messages", quick ? 100_000 : 600_000);
+        boolean quick = options.quick();
+        int rounds = options.number("rounds", quick ? 1 : 6);
+        int messages = options.number("messages", quick ? 40_000 : 600_000);
         int rate = options.number("rate", 20_000);
         int deaf = options.number("deaf", 4);
         Product product =

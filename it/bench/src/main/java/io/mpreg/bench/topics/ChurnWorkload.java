@@ -23,11 +23,11 @@ public final class ChurnWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         int count = options.number("patterns", quick ? 200_000 : 1_000_000);
         int words = options.number("words", 100);
         int rounds = options.number("rounds", quick ? 3 : 5);
-        int millis = options.number("millis", quick ? 1000 : 2000);
+        int millis = options.number("millis", quick ? 400 : 2000);
         Corpus corpus = new Corpus(1, words);
         lines.progress("filling a table with " + count + " patterns");
         TrieTable<String> table = new TrieTable<>();

@@ -3,9 +3,11 @@ package io.mpreg.bench.topics;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
+import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +31,7 @@ public final class TopicsWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
+        boolean quick = options.quick();
         String sizes =
                 options.settings()
                         .getOrDefault("patterns", quick ? "100000" : "1000,100000,1000000,2000000");
@@ -47,7 +49,7 @@ public final class TopicsWorkload implements Workload {
             throws Exception {
         int words = options.number("words", 100);
         int rounds = options.number("rounds", quick ? 3 : 5);
-        int millis = options.number("millis", quick ? 500 : 1000);
+        int millis = options.number("millis", quick ? 200 : 1000);
         lines.progress(count + " patterns");
         Corpus corpus = new Corpus(SEED, words);
         List<String> patterns = corpus.patterns(count);
@@ -77,7 +79,7 @@ public final class TopicsWorkload implements Workload {
             for (int round = 0; round <= rounds; round++) {
                 lines.progress(round == 0 ? "warming up" : "round " + round + " of " + rounds);
                 for (MatcherSubject subject : subjects) {
-                    subject.round(millis, quick ? 50_000 : 200_000, round > 0);
+                    subject.round(millis, quick ? 10_000 : 200_000, round > 0);
                 }
             }
             Map<String, Object> settings = new LinkedHashMap<>();
@@ -92,11 +94,9 @@ public final class TopicsWorkload implements Workload {
         }
     }
 
-    private static void report(
-            List<MatcherSubject> subjects,
-            Map<String, Object> settings,
-            double target,
-            Lines lines) {
+    private void report(
+            List<MatcherSubject> subjects, Map<String, Object> settings, double target, Lines lines)
+            throws IOException {
         MatcherSubject mpreg = subjects.get(0);
         for (MatcherSubject subject : subjects) {
             Map<String, Series> metrics = new LinkedHashMap<>();
@@ -106,12 +106,17 @@ public final class TopicsWorkload implements Workload {
             metrics.put("lookup_p99_us", subject.p99);
             metrics.put("garbage_per_lookup_bytes", subject.garbage);
             metrics.put("heap_per_pattern_bytes", subject.bytesPerPattern);
+            Map<String, Object> all =
+                    subject == mpreg
+                            ? settings
+                            : PeerFacts.library(new PeerLibrary(root, subject.name()).version())
+                                    .with(settings);
             metrics.forEach(
                     (metric, series) -> {
                         if (subject == mpreg) {
-                            lines.result(metric, series, settings);
+                            lines.result(metric, series, all);
                         } else {
-                            lines.peer(subject.name(), metric, series, settings);
+                            lines.peer(subject.name(), metric, series, all);
                         }
                     });
         }

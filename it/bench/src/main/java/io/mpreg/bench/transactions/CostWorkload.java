@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
+import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.queue.RawForce;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
@@ -44,6 +45,9 @@ public final class CostWorkload implements Workload {
     /** A joined send is stored in two steps, and a plain one in one. */
     private static final double TARGET_BESIDE_PLAIN = 0.5;
 
+    private static final PeerFacts BROKER =
+            new PeerFacts("that of WildFly", "forced at the commit; NIO journal", false);
+
     private final Path root;
 
     public CostWorkload(Path root) {
@@ -52,18 +56,19 @@ public final class CostWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        boolean quick = options.flags().contains("--quick");
-        int rounds = options.number("rounds", quick ? 1 : 5);
+        boolean quick = options.quick();
+        int rounds = options.number("rounds", quick ? 3 : 5);
         int bytes = options.number("bytes", 1024);
-        int ms = options.number("ms", quick ? 500 : 1_200);
-        List<Integer> threadCounts = Stream.of(options.number("threads", 4), 1).distinct().toList();
+        int ms = options.number("ms", quick ? 300 : 1_200);
+        List<Integer> threadCounts =
+                Stream.of(options.number("threads", 4), 1).distinct().limit(quick ? 1 : 2).toList();
         try (Testbed bed =
                 new Testbed(root, options, Product.WILDFLY, Map.of(), Set.of(Application.MPREG))) {
             List<CostSubject> subjects = start(bed, options, lines);
             for (int threads : threadCounts) {
                 String query = "threads=%s&bytes=%s&ms=%s".formatted(threads, bytes, ms);
                 lines.progress(threads + " thread(s)");
-                takeTurns(bed, subjects, query, quick ? 1 : WARM_UP_ROUNDS);
+                takeTurns(bed, subjects, query, quick ? 3 : WARM_UP_ROUNDS);
                 Map<String, Object> settings = bed.settings();
                 settings.put("threads", threads);
                 settings.put("bytes", bytes);
@@ -138,7 +143,7 @@ public final class CostWorkload implements Workload {
         rates.forEach(
                 (subject, series) -> {
                     if (subject.isPeer()) {
-                        lines.peer(subject.label(), METRIC, series, settings);
+                        lines.peer(subject.label(), METRIC, series, BROKER.with(settings));
                     } else {
                         lines.result(subject.label() + "_" + METRIC, series, settings);
                     }

@@ -35,7 +35,7 @@ public final class OutboxKillWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        int rounds = options.number("rounds", options.flags().contains("--quick") ? 3 : 100);
+        int rounds = options.number("rounds", options.quick() ? 1 : 100);
         int seed = options.number("seed", 1);
         Random random = new Random(seed);
         try (Testbed bed =
@@ -48,7 +48,8 @@ public final class OutboxKillWorkload implements Workload {
                 InvoiceAudit audit = new InvoiceAudit(bed.database())) {
             bed.install(ServerSetup.Profile.LEAN, List.of());
             Customers customers = new Customers(bed.spec());
-            List<String> jvmOptions = archiveClasses(bed, customers, audit);
+            List<String> jvmOptions =
+                    options.quick() ? List.of() : archiveClasses(bed, customers, audit);
 
             int killsWithWorkLeft = 0;
             for (int round = 1; round <= rounds; round++) {

@@ -31,8 +31,7 @@ public final class RollbackWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        int rollbacks =
-                options.number("transactions", options.flags().contains("--quick") ? 500 : 10_000);
+        int rollbacks = options.number("transactions", options.quick() ? 200 : 10_000);
         for (boolean outbox : List.of(true, false)) {
             Map<String, String> configuration =
                     outbox ? Map.of() : Map.of("mpreg.client.outbox", "");

@@ -77,7 +77,7 @@ final class ArtemisCarrier implements Carrier {
                         .setBlockOnNonDurableSend(false)
                         .setBlockOnAcknowledge(false)
                         .setConsumerWindowSize(UNLIMITED)
-                        .setProducerWindowSize(UNLIMITED)
+                        .setProducerWindowSize(TopicBroker.PRODUCER_WINDOW)
                         .setAckBatchSize(ACKNOWLEDGEMENTS);
         locators.add(locator);
         ClientSessionFactory factory = locator.createSessionFactory();

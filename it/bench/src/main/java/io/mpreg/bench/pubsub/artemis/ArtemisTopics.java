@@ -1,33 +1,22 @@
 package io.mpreg.bench.pubsub.artemis;
 
+import io.mpreg.bench.peer.PeerProcess;
 import io.mpreg.bench.pubsub.Carrier;
 import io.mpreg.bench.pubsub.TopicPeer;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
-import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 
-/**
- * Embedded Artemis without persistence and, as its manual advises for throughput, without direct
- * delivery.
- */
+/** One broker of Artemis in a process of its own. */
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 public final class ArtemisTopics implements TopicPeer {
 
-    private ActiveMQServerImpl server;
+    private PeerProcess broker;
     private String url;
 
     @Override
     public void start(int port) throws Exception {
-        url = "tcp://127.0.0.1:" + port;
-        server =
-                new ActiveMQServerImpl(
-                        new ConfigurationImpl()
-                                .setPersistenceEnabled(false)
-                                .setSecurityEnabled(false)
-                                .setJMXManagementEnabled(false)
-                                .addAcceptorConfiguration("tcp", url + "?directDeliver=false"));
-        server.start();
+        url = TopicBroker.url(port);
+        broker = PeerProcess.java(TopicBroker.class, port);
     }
 
     @Override
@@ -39,17 +28,11 @@ public final class ArtemisTopics implements TopicPeer {
 
     @Override
     public Map<String, Object> settings() {
-        return Map.of(
-                "client", "core",
-                "server", "2.44.0 in the process of the clients",
-                "durable", false,
-                "acknowledged", "before delivery",
-                "directDeliver", false,
-                "windows", "unlimited");
+        return TopicBroker.settings("core");
     }
 
     @Override
     public void close() throws Exception {
-        server.stop();
+        broker.close();
     }
 }

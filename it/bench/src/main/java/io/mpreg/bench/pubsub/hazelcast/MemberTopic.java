@@ -6,6 +6,7 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
+import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.pubsub.Carrier;
 import io.mpreg.bench.pubsub.TopicPeer;
 import io.mpreg.bench.server.Servers;
@@ -77,11 +78,13 @@ public final class MemberTopic implements TopicPeer {
 
     @Override
     public Map<String, Object> settings() {
-        return Map.of(
-                "client",
-                "ITopic.publishAllAsync between two members, Hazelcast 5.5.0",
-                "server",
-                "none; both members in one process, over TCP");
+        return PeerFacts.library(PeerFacts.versionOf(Hazelcast.class))
+                .with(
+                        Map.of(
+                                "client",
+                                "ITopic.publishAllAsync between two members",
+                                "server",
+                                "none; both members in one process, over TCP"));
     }
 
     @Override

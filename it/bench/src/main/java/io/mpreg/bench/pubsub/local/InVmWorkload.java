@@ -3,6 +3,7 @@ package io.mpreg.bench.pubsub.local;
 import io.mpreg.api.Payload;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
+import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
@@ -99,12 +100,14 @@ public final class InVmWorkload implements Workload {
             peers.add(
                     new Subject(
                             JDK,
-                            Map.of("buffer", BUFFER),
+                            PeerFacts.library(System.getProperty("java.version"))
+                                    .with(Map.of("buffer", BUFFER)),
                             arrivals -> new JdkBus(text, BUFFER, arrivals)));
         }
         if (options.measures(VERTX)) {
             String adapters = getClass().getPackageName() + "." + VERTX;
-            Optional<ClassLoader> loader = new PeerLibrary(root, VERTX).load(adapters);
+            PeerLibrary library = new PeerLibrary(root, VERTX);
+            Optional<ClassLoader> loader = library.load(adapters);
             if (loader.isEmpty()) {
                 lines.skipped(VERTX, "its jars cannot be fetched with Maven");
                 return peers;
@@ -117,7 +120,7 @@ public final class InVmWorkload implements Workload {
             peers.add(
                     new Subject(
                             VERTX,
-                            Map.of("buffer", BUFFER),
+                            PeerFacts.library(library.version()).with(Map.of("buffer", BUFFER)),
                             arrivals -> bus.newInstance(text, BUFFER, arrivals)));
         }
         return peers;

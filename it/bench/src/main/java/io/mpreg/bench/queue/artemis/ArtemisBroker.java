@@ -14,11 +14,12 @@ import org.apache.activemq.artemis.api.core.client.ServerLocator;
 
 /**
  * A queue of Artemis with the CORE client: a connection to send and one to consume; sends are
- * confirmed one by one without blocking, and each message is acknowledged at once.
+ * confirmed one by one without blocking, and messages are acknowledged in batches.
  */
 final class ArtemisBroker implements Broker {
 
     private static final int CONFIRMATION_WINDOW = 10 << 20;
+    private static final int PRODUCER_WINDOW = 1 << 20;
 
     private final ServerLocator locator;
     private final ClientSessionFactory sending;
@@ -34,6 +35,7 @@ final class ArtemisBroker implements Broker {
                         .setBlockOnDurableSend(false)
                         .setBlockOnAcknowledge(false)
                         .setConfirmationWindowSize(CONFIRMATION_WINDOW)
+                        .setProducerWindowSize(PRODUCER_WINDOW)
                         .setAckBatchSize(0);
         sending = locator.createSessionFactory();
         receiving = locator.createSessionFactory();
@@ -45,15 +47,16 @@ final class ArtemisBroker implements Broker {
         receiver.createConsumer(queue)
                 .setMessageHandler(
                         message -> {
-                            acknowledge(message);
-                            acknowledged.incrementAndGet();
+                            if (acknowledged.incrementAndGet() % ACKNOWLEDGED_TOGETHER == 0) {
+                                acknowledgeUpTo(message);
+                            }
                         });
         receiver.start();
     }
 
-    private static void acknowledge(ClientMessage message) {
+    private static void acknowledgeUpTo(ClientMessage message) {
         try {
-            message.individualAcknowledge();
+            message.acknowledge();
         } catch (ActiveMQException e) {
             throw new IllegalStateException(e);
         }

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A quorum queue with publisher confirms on one connection, and a consumer that acknowledges each
- * message on another.
+ * A quorum queue with publisher confirms on one connection, and a consumer that acknowledges in
+ * batches on another.
  */
 final class QuorumBroker implements Broker {
 
@@ -50,8 +50,9 @@ final class QuorumBroker implements Broker {
                 QUEUE,
                 false,
                 (tag, message) -> {
-                    consumer.basicAck(message.getEnvelope().getDeliveryTag(), false);
-                    acknowledged.incrementAndGet();
+                    if (acknowledged.incrementAndGet() % ACKNOWLEDGED_TOGETHER == 0) {
+                        consumer.basicAck(message.getEnvelope().getDeliveryTag(), true);
+                    }
                 },
                 tag -> {});
     }

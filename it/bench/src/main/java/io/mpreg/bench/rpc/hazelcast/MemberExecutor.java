@@ -11,6 +11,7 @@ import com.hazelcast.core.IExecutorService;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
+import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.rpc.CallPeer;
 import io.mpreg.bench.server.Servers;
 import java.io.IOException;
@@ -85,11 +86,13 @@ public final class MemberExecutor implements CallPeer {
 
     @Override
     public Map<String, Object> settings() {
-        return Map.of(
-                "client",
-                "submitToMember between two members, Hazelcast 5.5.0",
-                "server",
-                "none; both members in one process, over TCP");
+        return PeerFacts.library(PeerFacts.versionOf(Hazelcast.class))
+                .with(
+                        Map.of(
+                                "client",
+                                "submitToMember between two members",
+                                "server",
+                                "none; both members in one process, over TCP"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.bench.rpc.vertx;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
+import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.rpc.CallPeer;
 import io.mpreg.bench.server.Servers;
 import io.vertx.core.Future;
@@ -79,9 +80,11 @@ public final class ClusteredBus implements CallPeer {
 
     @Override
     public Map<String, Object> settings() {
-        return Map.of(
-                "client", "event bus of two clustered members, Vert.x 5.0.7 with Hazelcast",
-                "server", "none; both members in one process, over TCP");
+        return PeerFacts.library(PeerFacts.versionOf(Vertx.class))
+                .with(
+                        Map.of(
+                                "client", "event bus of two clustered members, with Hazelcast",
+                                "server", "none; both members in one process, over TCP"));
     }
 
     @Override

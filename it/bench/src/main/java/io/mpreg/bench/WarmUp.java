@@ -1,0 +1,23 @@
+package io.mpreg.bench;
+
+/** The time under load that a subject gets before it is measured. */
+public final class WarmUp {
+
+    private WarmUp() {}
+
+    /**
+     * Returns the seconds for a subject. The more code it has for the JIT compiler, the more it
+     * gets; MPREG and Artemis get the most.
+     */
+    public static double seconds(Options options, String subject) {
+        double quick =
+                switch (subject) {
+                    case "nats", "nats-forced", "jnats", "rabbitmq" -> 2;
+                    case "redis" -> 1;
+                    case "vertx" -> 5;
+
+                    default -> 10;
+                };
+        return options.seconds("warm-up", options.quick() ? quick : 2 * quick);
+    }
+}

@@ -1,0 +1,172 @@
+package io.mpreg.bench;
+
+import io.mpreg.bench.cache.CacheWorkload;
+import io.mpreg.bench.cache.ClusterCacheWorkload;
+import io.mpreg.bench.cluster.ClusterWorkload;
+import io.mpreg.bench.federation.CutsWorkload;
+import io.mpreg.bench.federation.FederationWorkload;
+import io.mpreg.bench.footprint.FootprintWorkload;
+import io.mpreg.bench.fuzz.FuzzWorkload;
+import io.mpreg.bench.gate.GateWorkload;
+import io.mpreg.bench.kill.KillWorkload;
+import io.mpreg.bench.monitor.MonitorCostWorkload;
+import io.mpreg.bench.monitor.ScrapeWorkload;
+import io.mpreg.bench.monitor.SystemsWorkload;
+import io.mpreg.bench.partition.ClusterFaultsWorkload;
+import io.mpreg.bench.partition.ReplicatedKillWorkload;
+import io.mpreg.bench.pubsub.SeamWorkload;
+import io.mpreg.bench.pubsub.SocketWorkload;
+import io.mpreg.bench.pubsub.local.InVmWorkload;
+import io.mpreg.bench.queue.DepthWorkload;
+import io.mpreg.bench.queue.LatencyWorkload;
+import io.mpreg.bench.queue.OverloadWorkload;
+import io.mpreg.bench.queue.QueueWorkload;
+import io.mpreg.bench.queue.ReplicatedQueueWorkload;
+import io.mpreg.bench.queue.RoutedWorkload;
+import io.mpreg.bench.redeploy.RedeployWorkload;
+import io.mpreg.bench.restart.RestartWorkload;
+import io.mpreg.bench.router.RouterWorkload;
+import io.mpreg.bench.rpc.CallWorkload;
+import io.mpreg.bench.rpc.GraphWorkload;
+import io.mpreg.bench.rpc.TriggerWorkload;
+import io.mpreg.bench.server.StartMode;
+import io.mpreg.bench.slow.SlowWorkload;
+import io.mpreg.bench.topics.ChurnWorkload;
+import io.mpreg.bench.topics.TopicsWorkload;
+import io.mpreg.bench.transactions.CostWorkload;
+import io.mpreg.bench.transactions.OutboxKillWorkload;
+import io.mpreg.bench.transactions.RollbackWorkload;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The catalog of workloads. */
+public final class Workloads {
+
+    /** The measurements and then the checks, in the order in which {@code all} runs them. */
+    public static final List<WorkloadSpec> ALL =
+            List.of(
+                    WorkloadSpec.of("pubsub", SocketWorkload::pubsub)
+                            .on("liberty", StartMode.ARCHIVED)
+                            .beside("nats jnats redis artemis rabbitmq")
+                            .takes("rounds seconds warm-up bytes window streams"),
+                    WorkloadSpec.of("fanout", SocketWorkload::fanout)
+                            .on("liberty", StartMode.ARCHIVED)
+                            .beside("nats jnats redis artemis rabbitmq")
+                            .takes("rounds seconds warm-up bytes window streams"),
+                    WorkloadSpec.of("pubsub-invm", InVmWorkload::new)
+                            .beside("submission-publisher vertx")
+                            .takes("rounds messages bytes"),
+                    WorkloadSpec.of("slow-subscriber", SlowWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds messages rate deaf"),
+                    WorkloadSpec.of("queue", QueueWorkload::new)
+                            .on("liberty", StartMode.ARCHIVED)
+                            .beside("artemis nats rabbitmq")
+                            .takes("rounds seconds warm-up ways bytes in-flight"),
+                    WorkloadSpec.of("replicated-queue", ReplicatedQueueWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("nats rabbitmq")
+                            .takes("rounds seconds warm-up ways bytes in-flight port"),
+                    WorkloadSpec.of("queue-latency", LatencyWorkload::new)
+                            .beside("raw-force artemis")
+                            .takes("rounds sends bytes"),
+                    WorkloadSpec.of("queue-routed", RoutedWorkload::new)
+                            .takes("rounds seconds warm-up queues topics bytes in-flight"),
+                    WorkloadSpec.of("queue-depth", DepthWorkload::new)
+                            .takes("rounds depth messages bytes"),
+                    WorkloadSpec.of("transaction-cost", CostWorkload::new)
+                            .on("wildfly", StartMode.BRIEF)
+                            .beside("artemis")
+                            .takes("rounds database threads ms bytes port mpreg.*"),
+                    WorkloadSpec.of("overload", OverloadWorkload::new)
+                            .takes("on way rounds seconds times bytes depth"),
+                    WorkloadSpec.of("rpc", CallWorkload::new)
+                            .on("liberty", StartMode.ARCHIVED)
+                            .beside("nats vertx rabbitmq")
+                            .takes("rounds seconds warm-up bytes callers calls streams"),
+                    WorkloadSpec.of("rpc-topic", TriggerWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds seconds callers"),
+                    WorkloadSpec.of("rpc-graph", root -> new GraphWorkload())
+                            .beside("level-by-level")
+                            .takes("rounds runs seed"),
+                    WorkloadSpec.of("federation", FederationWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("nats rabbitmq")
+                            .takes("rounds seconds warmup nodes subscribers messages")
+                            .takes("bytes samples window port mpreg.*"),
+                    WorkloadSpec.of("cluster", ClusterWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("vertx hazelcast artemis")
+                            .takes("rounds seconds warmup part bytes callers calls window port"),
+                    WorkloadSpec.of("cluster-cache", ClusterCacheWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds puts operations reads port mpreg.*"),
+                    WorkloadSpec.of("cache", CacheWorkload::new)
+                            .beside("caffeine hazelcast redis")
+                            .takes("rounds keys operations monitor"),
+                    WorkloadSpec.of("topics", TopicsWorkload::new)
+                            .beside("artemis hivemq moquette")
+                            .takes("rounds millis patterns words topics"),
+                    WorkloadSpec.of("churn", root -> new ChurnWorkload())
+                            .takes("rounds millis patterns words"),
+                    WorkloadSpec.of("router", root -> new RouterWorkload())
+                            .takes("rounds patterns words topics"),
+                    WorkloadSpec.of("gate", GateWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds millis way"),
+                    WorkloadSpec.of("systems", SystemsWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("operations port"),
+                    WorkloadSpec.of("scrape", ScrapeWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds queues port"),
+                    WorkloadSpec.of("monitor-cost", MonitorCostWorkload::new)
+                            .takes("rounds messages queued bytes queued-bytes"),
+                    WorkloadSpec.of("footprint", FootprintWorkload::new)
+                            .on("liberty", StartMode.STANDARD)
+                            .takes("rounds clients subscriptions classes"),
+                    WorkloadSpec.of("kill", KillWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds seed"),
+                    WorkloadSpec.of("transaction-kill", OutboxKillWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds database seed port mpreg.*"),
+                    WorkloadSpec.of("transaction-rollback", RollbackWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("transactions database port mpreg.*"),
+                    WorkloadSpec.of("restart", RestartWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("rounds seed"),
+                    WorkloadSpec.of("federation-cuts", CutsWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("cuts rate seed port mpreg.*"),
+                    WorkloadSpec.of("cluster-faults", ClusterFaultsWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("rounds faults sleep seed port"),
+                    WorkloadSpec.of("replicated-kill", ReplicatedKillWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("rounds cuts restarts rate seed port"),
+                    WorkloadSpec.of("replay-seam", root -> new SeamWorkload())
+                            .takes("messages resubscriptions"),
+                    WorkloadSpec.of("redeploy", RedeployWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("times"),
+                    WorkloadSpec.of("fuzz", FuzzWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .takes("frames warm-up connections seed"));
+
+    private Workloads() {}
+
+    /** Returns the workload of a name, or refuses the name. */
+    public static WorkloadSpec named(String name) {
+        return ALL.stream()
+                .filter(spec -> spec.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new UsageException("unknown workload '" + name + "'"));
+    }
+
+    static String names() {
+        return ALL.stream().map(WorkloadSpec::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,192 @@
+package io.mpreg.bench.page;
+
+import io.mpreg.bench.Workloads;
+import io.mpreg.bench.report.Line;
+import io.mpreg.bench.report.Run;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The generated sections of the page and of the README, in Markdown. */
+final class Sections {
+
+    private final List<Figure> figures;
+
+    Sections(List<Figure> figures) {
+        this.figures = figures;
+    }
+
+    String table() {
+        StringBuilder table =
+                new StringBuilder(
+                        row(
+                                "figure",
+                                "MPREG on Liberty",
+                                "on WildFly",
+                                "peer",
+                                "its figure",
+                                "ratio on Liberty",
+                                "on WildFly"));
+        table.append("|---|--:|--:|---|--:|--:|--:|\n");
+        for (Figure figure : figures) {
+            String title = figure.spec().title() + " (`" + figure.spec().workload() + "`)";
+            String own =
+                    byServer(
+                            figure,
+                            run ->
+                                    unbroken(
+                                            Quantities.of(figure.own(run))
+                                                    + (figure.hasServer() ? "" : " †")));
+            if (figure.peers().isEmpty()) {
+                table.append(row(title, own, "", "", "", ""));
+            }
+            for (Line peer : figure.peers()) {
+                table.append(
+                        row(
+                                title,
+                                own,
+                                figure.label(peer),
+                                unbroken(Quantities.of(peer)),
+                                byServer(
+                                        figure,
+                                        run ->
+                                                figure.ratio(run, peer)
+                                                        .map(Sections::withRange)
+                                                        .orElse(""))));
+                title = "";
+                own = " | ";
+            }
+        }
+        return table.toString();
+    }
+
+    String headlines() {
+        StringBuilder table =
+                new StringBuilder(row("", "MPREG", "compared with")).append("|---|--:|---|\n");
+        for (Figure figure : figures) {
+            if (!figure.spec().headline().isEmpty()) {
+                String ratios =
+                        figure.peers().stream()
+                                .filter(peer -> figure.spec().headline().contains(peer.peer()))
+                                .flatMap(peer -> figure.ratio(figure.first(), peer).stream())
+                                .map(
+                                        ratio ->
+                                                Quantities.ratio(ratio.median())
+                                                        + " × "
+                                                        + figure.label(ratio))
+                                .collect(Collectors.joining(", "));
+                table.append(
+                        row(
+                                figure.spec().title(),
+                                unbroken(Quantities.of(figure.own(figure.first()))),
+                                ratios));
+            }
+        }
+        return table.toString();
+    }
+
+    /** Lists machines, versions and commands. */
+    String environment() {
+        Map<String, Set<String>> items = new LinkedHashMap<>();
+        for (Figure figure : figures) {
+            for (Run run : figure.runs()) {
+                Line header = run.header();
+                add(items, "Machine", header.text("processor") + ", " + header.text("system"));
+                add(items, "Software", header.text("jdk"));
+                add(items, "Software", header.text("server"));
+                add(
+                        items,
+                        "Commit `" + header.text("commit") + "` on " + header.text("date"),
+                        "`" + command(run) + "` (" + figure.own(run).text("rounds") + " rounds)");
+            }
+        }
+        return list(items);
+    }
+
+    /** Lists the peers by durability, with version and process. */
+    String peers() {
+        Map<String, Set<String>> items = new TreeMap<>();
+        for (Figure figure : figures) {
+            for (Line peer : figure.peers()) {
+                Map<String, String> facts = peer.settings();
+                if (facts.containsKey("durability")) {
+                    String process =
+                            Boolean.parseBoolean(facts.get("ownProcess"))
+                                    ? "own process"
+                                    : "in the clients' process";
+                    add(
+                            items,
+                            figure.label(peer).replaceFirst(" \\(.*", "")
+                                    + " "
+                                    + facts.get("version")
+                                    + ", "
+                                    + process
+                                    + ", "
+                                    + facts.get("durability"),
+                            "`" + figure.spec().workload() + "`");
+                }
+            }
+        }
+        return list(items);
+    }
+
+    /** Returns the arguments of {@code it/bench/bench} that repeat a run. */
+    static String command(Run run) {
+        StringBuilder command = new StringBuilder(run.workload());
+        if (!run.on().equals(Workloads.named(run.workload()).server())) {
+            command.append(" --set on=").append(run.on());
+        }
+        run.header()
+                .settings()
+                .forEach((key, value) -> command.append(" --set " + key + "=" + value));
+        return command.toString();
+    }
+
+    /* Returns two cells, for Open Liberty and for WildFly. */
+    private static String byServer(Figure figure, Function<Run, String> cell) {
+        String[] cells = {"", ""};
+        figure.runs().forEach(run -> cells[figure.isOnWildFly(run) ? 1 : 0] = cell.apply(run));
+        return String.join(" | ", cells);
+    }
+
+    private static String withRange(Line ratio) {
+        return "**"
+                + Quantities.ratio(ratio.median())
+                + "** ("
+                + Quantities.ratio(ratio.min())
+                + "–"
+                + Quantities.ratio(ratio.max())
+                + ")";
+    }
+
+    private static String unbroken(String text) {
+        return text.replace(' ', '\u00A0');
+    }
+
+    private static String row(String... cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+
+    private static void add(Map<String, Set<String>> items, String item, String value) {
+        if (!value.isEmpty()) {
+            items.computeIfAbsent(item, first -> new LinkedHashSet<>()).add(value);
+        }
+    }
+
+    private static String list(Map<String, Set<String>> items) {
+        return items.entrySet().stream()
+                .map(
+                        item ->
+                                "* "
+                                        + item.getKey()
+                                        + ": "
+                                        + String.join(", ", item.getValue())
+                                        + "\n")
+                .collect(Collectors.joining());
+    }
+}
