@@ -66,6 +66,18 @@
   </filter-mapping>
 
   <filter>
+    <filter-name>tcp-offer</filter-name>
+    <filter-class>io.mpreg.web.endpoint.TcpOfferFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>tcp-offer</filter-name>
+    <url-pattern>/ws</url-pattern>
+    <url-pattern>/fabric</url-pattern>
+    <url-pattern>/federation</url-pattern>
+  </filter-mapping>
+
+  <filter>
     <filter-name>takeover</filter-name>
     <filter-class>io.mpreg.web.endpoint.TakeoverFilter</filter-class>
     <async-supported>true</async-supported>
@@ -94,6 +106,10 @@
     <filter-name>federation</filter-name>
     <url-pattern>/federation</url-pattern>
   </filter-mapping>
+
+  <listener>
+    <listener-class>io.mpreg.web.security.CertificateOwners</listener-class>
+  </listener>
 
   <servlet>
     <servlet-name>ticket</servlet-name>

@@ -27,7 +27,7 @@ public final class MpregClients {
     private MpregClients() {}
 
     /**
-     * Creates a client that connects to a node over WebSocket and reconnects whenever the
+     * Creates a client that connects to a node over WebSocket or TCP and reconnects whenever the
      * connection breaks. Returns at once; operations wait for the connection.
      */
     public static RemoteMpregClient connect(RemoteOptions options) {

@@ -14,10 +14,10 @@ import javax.net.ssl.SSLContext;
 /**
  * The addresses and options of a remote client.
  *
- * @param urls {@code ws} or {@code wss} URLs, tried in turn
+ * @param urls {@code ws}, {@code wss}, {@code tcp} or {@code tls} URLs, tried in turn. A WebSocket URL with {@code ?transport=tcp} logs in there and continues on the TCP port
  * @param application the client's name in the node's monitor
  * @param credentials the credentials for the handshake, apart from a certificate
- * @param tls the trust store and client certificate for {@code wss}, instead of the JVM's default
+ * @param tls the trust store and client certificate for TLS, instead of the JVM's default
  * @param timeout the request timeout
  * @param patience the time that a request waits for a connection
  * @param codec the converter of values, instead of the standard one
@@ -45,21 +45,7 @@ public record RemoteOptions(
             throw MpregRequestException.field("urls", "at least one must be given");
         }
         for (URI url : urls) {
-            if (!"ws".equalsIgnoreCase(url.getScheme())
-                    && !"wss".equalsIgnoreCase(url.getScheme())) {
-                throw MpregRequestException.field(
-                        "urls",
-                        "'"
-                                + UrlCredentials.masked(url.toString())
-                                + "' must begin with ws:// or wss://");
-            }
-            if (Address.of(url).isEmpty()) {
-                throw MpregRequestException.field(
-                        "urls",
-                        "'"
-                                + UrlCredentials.masked(url.toString())
-                                + "' has no host and port, as ws://HOST:PORT/mpreg/ws");
-            }
+            NodeUrls.check(url, credentials.isPresent());
         }
         Objects.requireNonNull(application, "application");
 
@@ -114,7 +100,7 @@ public record RemoteOptions(
                 urls, application, Optional.of(shown), tls, timeout, patience, codec, packFrom);
     }
 
-    /** Uses the trust store and client certificate of a TLS context for {@code wss}. */
+    /** Uses the trust store and client certificate of a TLS context for {@code wss} and {@code tls}. */
     public RemoteOptions tls(SSLContext context) {
         return new RemoteOptions(
                 urls,

@@ -1,5 +1,6 @@
 package io.mpreg.ejb;
 
+import io.mpreg.ejb.tcp.TcpTransport;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
@@ -86,6 +87,7 @@ public class NodeBean {
     @Inject Dialler dialler;
     @Inject FederationAcceptor gateways;
     @Inject GuardedDials dials;
+@Inject TcpTransport tcp;
 
     @PostConstruct
     void start() {
@@ -100,7 +102,6 @@ public class NodeBean {
             fabric = fabric(configuration, platform);
             node = opened(configuration, platform);
             if (fabric != null) {
-                admitMembers(fabric, node);
                 departure =
                         new Departure(
                                 ManagementFactory.getPlatformMBeanServer(),
@@ -116,8 +117,8 @@ public class NodeBean {
             office.open(tickets(configuration, node, platform));
             AccessSettings access = configuration.node().gate().access();
             door.open(node.sessions(), configuration.socket(), access, node.gate().denials());
-            federate(configuration, node, platform);
-            Consumer<Boolean> pauseLinks = gateways::pause;
+            listen(configuration, node, platform); if (fabric != null) { admitMembers(fabric, node); } federate(configuration, node, platform);
+            Consumer<Boolean> pauseLinks = paused -> { tcp.pause(paused); gateways.pause(paused); };
             watch =
                     EndpointWatch.of(
                             node.sessions(),
@@ -156,7 +157,9 @@ public class NodeBean {
             watch = null;
         }
         if (departure != null) {
-            departure.close();
+            if (tcp.isOpen()) {
+// The server neither waits for TCP connections nor cuts them.
+departure.finish(); } departure.close();
             departure = null;
         }
         office.shut();
@@ -183,7 +186,7 @@ public class NodeBean {
             fabric.close();
             fabric = null;
         }
-        if (platform != null) {
+        tcp.shut(); if (platform != null) {
             platform.close();
             platform = null;
         }
@@ -195,8 +198,7 @@ public class NodeBean {
             return new Fabric(
                     settings,
                     configuration.node().identity(),
-                    configuration.socket().secured(),
-                    on.platform(),
+                    configuration.socket().secured(), configuration.tcp().isOn(), on.platform(),
                     dialler);
         }
         if (!settings.equals(FabricSettings.defaults())
@@ -208,7 +210,9 @@ public class NodeBean {
         return null;
     }
 
-    private void admitMembers(Fabric to, LocalNode of) {
+    private void listen(NodeConfiguration configuration, LocalNode of, ServerPlatform on) { tcp.open(configuration.tcp(), on.platform(), (name, count) -> of.monitor().gauge(name, count::getAsLong)); }
+
+private void admitMembers(Fabric to, LocalNode of) {
         to.counters().register((name, count) -> of.monitor().gauge(name, count::getAsLong));
         members.open(to);
     }
@@ -224,7 +228,7 @@ public class NodeBean {
                         port,
                         configuration.dialling(),
                         new LinkBreakers(dials, dialler),
-                        secured,
+                        secured, configuration.tcp().isOn(),
                         on.platform());
         of.monitor().gauge("federation.sockets.refused", sockets::refused);
         gateways.open(sockets);

@@ -28,7 +28,7 @@ class DescriptorTest {
 
     @Test
     void namesExistingClasses() throws Exception {
-        List<String> names = values(WEB_XML, "(?:filter|servlet)-class");
+        List<String> names = values(WEB_XML, "(?:filter|servlet|listener)-class");
         assertThat(names).isNotEmpty();
         for (String name : names) {
             assertThat(Class.forName(name)).isPublic();

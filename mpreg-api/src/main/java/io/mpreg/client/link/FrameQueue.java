@@ -1,5 +1,6 @@
 package io.mpreg.client.link;
 
+import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.ws.CloseFrame;
@@ -26,7 +27,7 @@ final class FrameQueue {
     private static final int SPARE = 4;
 
     private final boolean binary;
-    private final FrameMasker masker = new FrameMasker();
+    private final FrameEncoder encoder;
     private final ArrayDeque<Frame> full = new ArrayDeque<>();
     private final ArrayDeque<BinaryWriter> spare = new ArrayDeque<>(SPARE);
     private BinaryWriter filling = fresh();
@@ -42,7 +43,7 @@ final class FrameQueue {
      *
      * @param binary true for the binary form, false for one text frame per message
      */
-    FrameQueue(boolean binary) {
+    FrameQueue(boolean binary, FrameEncoder encoder) { this.encoder = encoder;
         this.binary = binary;
     }
 
@@ -212,11 +213,11 @@ final class FrameQueue {
         return true;
     }
 
-    /** Masks the frame taken by {@link #next} and adds its head. Called outside the lock. */
+    /** Encodes the frame taken by {@link #next}. Called outside the lock. */
     void seal() {
         Frame frame = sealing;
         if (frame != null) {
-            inFlight = masker.encode(frame.opcode, frame.body.array(), frame.body.size());
+            inFlight = encoder.encode(frame.opcode, frame.body.array(), frame.body.size());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.client.link;
 
+import io.mpreg.wire.tcp.TcpOffer;
 import io.mpreg.wire.ws.AcceptKey;
 import io.mpreg.wire.ws.RefusalHeader;
 import java.io.ByteArrayOutputStream;
@@ -23,8 +24,9 @@ import java.util.regex.Pattern;
  *
  * @param subprotocol the subprotocol that the server chose
  * @param early the bytes that followed the server's response
+ * @param offer the TCP port to continue on, if the URL has asked for it and the node has one; no WebSocket is open then
  */
-record Handshake(String subprotocol, byte[] early) {
+record Handshake(String subprotocol, byte[] early, Optional<TcpOffer> offer) {
 
     private static final int KEY_BYTES = 16;
     private static final int MAX_HEAD = 64 * 1024;
@@ -56,7 +58,9 @@ record Handshake(String subprotocol, byte[] early) {
                 || !STATUS.matcher(status[1]).matches()) {
             throw new ProtocolException("it answers '" + answer.get(0) + "'");
         }
-        if (!status[1].equals(SWITCHING)) {
+        String offer = headers.get(TcpOffer.HEADER);
+if (offer != null && TcpOffer.isAskedBy(url.getRawQuery())) { return new Handshake("", new byte[0], Optional.of(TcpOffer.decode(offer))); }
+if (!status[1].equals(SWITCHING)) {
             throw ConnectFailures.status(
                     url,
                     Integer.parseInt(status[1]),
@@ -76,7 +80,7 @@ record Handshake(String subprotocol, byte[] early) {
         if (!agreed) {
             throw new ProtocolException("the handshake response is invalid: " + headers);
         }
-        return new Handshake(subprotocol, early.toByteArray());
+        return new Handshake(subprotocol, early.toByteArray(), Optional.empty());
     }
 
     private static String request(
@@ -108,21 +112,22 @@ record Handshake(String subprotocol, byte[] early) {
         return value;
     }
 
-    private static List<String> head(InputStream in, ByteArrayOutputStream early)
+    /** Reads the lines before an empty line. */
+static List<String> head(InputStream in, ByteArrayOutputStream early)
             throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         byte[] some = new byte[4096];
         while (true) {
             int read = in.read(some);
             if (read < 0) {
-                throw new ProtocolException("the connection closed during the handshake");
+                throw new ProtocolException("the connection closed during the handshake; are scheme and port right?");
             }
             head.write(some, 0, read);
             String text = head.toString(StandardCharsets.ISO_8859_1);
             int end = text.indexOf("\r\n\r\n");
             if (end >= 0) {
                 early.write(head.toByteArray(), end + 4, head.size() - end - 4);
-                return text.substring(0, end).lines().toList();
+                return text.substring(0, end + 2).lines().toList();
             }
             if (head.size() > MAX_HEAD) {
                 throw new ProtocolException("the handshake response is too long");

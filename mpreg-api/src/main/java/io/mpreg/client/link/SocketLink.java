@@ -1,5 +1,7 @@
 package io.mpreg.client.link;
 
+import io.mpreg.wire.ws.FrameEncoder;
+import java.nio.channels.ByteChannel;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.request.ClientFailures;
@@ -15,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RFC 6455 client on a non-blocking socket.
+ * A link of RFC 6455 frames on a non-blocking socket, for a WebSocket or the TCP transport.
  *
  * <p>Outgoing messages collect in one buffer. A single request is written by its caller; with more
  * in flight, the link's thread writes them in batches. No thread blocks on a write: the remainder
@@ -36,7 +38,7 @@ final class SocketLink implements Link, FrameReader.Sink {
     /** Bytes in one turn that indicate a stream rather than single replies. */
     private static final int STREAM_BYTES = 8 * 1024;
 
-    private final SocketChannel channel;
+    private final ByteChannel channel;
     private final Selector selector;
     private final SelectionKey key;
     private final Inbound inbound;
@@ -61,22 +63,21 @@ final class SocketLink implements Link, FrameReader.Sink {
     /** True while a thread is responsible for writing; guarded by the lock. */
     private boolean writing;
 
-    /**
-     * Creates a link.
-     *
-     * @param channel a connected channel, after the handshake
-     * @param binary true if the binary form was negotiated
-     */
-    SocketLink(SocketChannel channel, Inbound inbound, ClientThreads threads, boolean binary)
-            throws IOException {
-        this.channel = channel;
+    /** A connection after its handshake.
+*
+* @param stream the socket itself, or TLS over it
+* @param binary true if the binary form was negotiated
+*/
+record Opened(SocketChannel socket, ByteChannel stream, FrameEncoder encoder, boolean binary) {}
+
+SocketLink(Opened opened, Inbound inbound, ClientThreads threads) throws IOException { this.channel = opened.stream();
         this.inbound = inbound;
         this.threads = threads;
-        this.binary = binary;
-        this.queue = new FrameQueue(binary);
-        channel.configureBlocking(false);
+        this.binary = opened.binary();
+        this.queue = new FrameQueue(binary, opened.encoder());
+        opened.socket().configureBlocking(false);
         this.selector = Selector.open();
-        this.key = channel.register(selector, SelectionKey.OP_READ);
+        this.key = opened.socket().register(selector, SelectionKey.OP_READ);
     }
 
     @Override
@@ -274,10 +275,10 @@ final class SocketLink implements Link, FrameReader.Sink {
         } else if (!busy || !yieldAndPoll()) {
             rest(0);
         }
-        selector.selectedKeys().clear();
-        boolean readable = key.isReadable();
+        // A key that was not selected still shows the readiness of an earlier turn.
+boolean selected = selector.selectedKeys().remove(key); boolean readable = selected && key.isReadable();
         busy = false;
-        boolean writable = key.isWritable();
+        boolean writable = selected && key.isWritable();
         if (readable && !reader.read(channel)) {
             answerClosing();
             return Turn.LAST;

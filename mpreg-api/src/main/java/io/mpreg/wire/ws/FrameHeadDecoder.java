@@ -32,7 +32,7 @@ public final class FrameHeadDecoder {
         return new FrameHeadDecoder(true);
     }
 
-    /** Creates a decoder for frames from a server. */
+    /** Creates a decoder for frames without masks: those of a server, and all on the TCP transport. */
     public static FrameHeadDecoder ofServer() {
         return new FrameHeadDecoder(false);
     }
@@ -100,7 +100,7 @@ public final class FrameHeadDecoder {
             throw violation(
                     masked
                             ? "a client has to mask its frames"
-                            : "a server may not mask its frames");
+                            : "only a WebSocket client may mask its frames");
         }
         payload = end == 2 ? head[1] & FrameHead.LENGTH : 0;
         for (int i = 2; i < end; i++) {

@@ -12,7 +12,7 @@ import java.security.SecureRandom;
  *
  * <p><b>Not</b> safe for use by several threads.
  */
-public final class FrameMasker {
+public final class FrameMasker implements FrameEncoder {
 
     private static final VarHandle INTS =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
@@ -22,12 +22,7 @@ public final class FrameMasker {
     private final byte[] keys = new byte[KEYS_BYTES];
     private int used = KEYS_BYTES;
 
-    /**
-     * Makes a frame of a whole message.
-     *
-     * @param array holds the payload behind {@link FrameHead#MAX_BYTES} unused bytes; both change
-     * @param payload the number of bytes
-     */
+    @Override
     public ByteBuffer encode(int opcode, byte[] array, int payload) {
         int end = FrameHead.MAX_BYTES + payload;
         int key = nextKey();

@@ -1,5 +1,6 @@
 package io.mpreg.client.link;
 
+import io.mpreg.wire.ws.FrameMasker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
@@ -32,7 +33,7 @@ class FrameQueueTest {
         for (long seed = 0; seed < 50; seed++) {
             Random random = new Random(seed);
             boolean refers = random.nextBoolean();
-            FrameQueue queue = new FrameQueue(true);
+            FrameQueue queue = new FrameQueue(true, new FrameMasker());
             List<Publication> added = new ArrayList<>();
             List<Publication> written = new ArrayList<>();
             int frames = 0;

@@ -115,7 +115,7 @@ class SocketLinkTest {
 
     private CompletionStage<Link> opening() {
         return new SocketConnector(
-                        Optional.of(Credentials.bearer(() -> "x")),
+                        Optional.of(Credentials.bearer(() -> "x")), Optional.empty(),
                         threads,
                         List.of(BINARY, JSON),
                         Duration.ofSeconds(TIMEOUT_S))

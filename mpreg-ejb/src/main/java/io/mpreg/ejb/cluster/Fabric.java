@@ -56,22 +56,21 @@ public final class Fabric implements AutoCloseable {
      * Assembles a fabric.
      *
      * @param secured whether the node demands authentication of its clients
-     * @throws MpregConfigException if the settings are incomplete or a file cannot be used
+     * @param tcp whether the node has the TCP transport
+ * @throws MpregConfigException if the settings are incomplete or a file cannot be used
      */
     public Fabric(
             FabricSettings settings,
             NodeIdentity node,
-            boolean secured,
-            Platform platform,
+            boolean secured, boolean tcp, Platform platform,
             Dialler dialler) {
-        this(settings, node, secured, platform, dialler, InitialContext::doLookup);
+        this(settings, node, secured, tcp, platform, dialler, InitialContext::doLookup);
     }
 
     Fabric(
             FabricSettings settings,
             NodeIdentity node,
-            boolean secured,
-            Platform platform,
+            boolean secured, boolean tcp, Platform platform,
             Dialler dialler,
             TableSeeds.Naming naming) {
         check(settings, secured);
@@ -103,7 +102,7 @@ public final class Fabric implements AutoCloseable {
                         self,
                         credentials,
                         settings.failureTimeout(),
-                        new Guarded(dialler),
+                        tcp, new Guarded(dialler),
                         platform,
                         this::execute,
                         counters);

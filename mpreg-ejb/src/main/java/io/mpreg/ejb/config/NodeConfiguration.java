@@ -1,5 +1,6 @@
 package io.mpreg.ejb.config;
 
+import io.mpreg.ejb.tcp.TcpSettings;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.ejb.cluster.FabricSettings;
@@ -23,6 +24,7 @@ import java.util.function.Function;
  * @param node the settings of the engine
  * @param workers the size of the worker pool
  * @param socket the settings of the WebSocket endpoints
+ * @param tcp the settings of the TCP transport
  * @param tickets the limits of browser tickets
  * @param fabric the settings of the links to other nodes
  * @param dialling the credentials for links to other clusters
@@ -34,7 +36,7 @@ public record NodeConfiguration(
         NodeSettings node,
         WorkerSettings workers,
         SocketSettings socket,
-        TicketSettings tickets,
+        TcpSettings tcp, TicketSettings tickets,
         FabricSettings fabric,
         DialSettings dialling,
         OperatorKeys operator,
@@ -86,7 +88,7 @@ public record NodeConfiguration(
         WorkerSettings workers = own.workers();
         SocketSettings socket = transport.socket();
         GateSettings gate = transport.gate(socket, names);
-        TicketSettings tickets = transport.tickets();
+        TcpSettings tcp = transport.tcp(); TicketSettings tickets = transport.tickets();
         ClusterKeys cluster = new ClusterKeys(keys);
         FabricSettings fabric = cluster.fabric();
         PubSubSettings pubSub = systems.pubSub();
@@ -119,8 +121,7 @@ public record NodeConfiguration(
         return new NodeConfiguration(
                 node,
                 workers,
-                socket,
-                tickets,
+                socket, tcp, tickets,
                 fabric,
                 dialling,
                 operator,

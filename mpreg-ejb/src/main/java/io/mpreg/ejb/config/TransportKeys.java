@@ -1,5 +1,9 @@
 package io.mpreg.ejb.config;
 
+import java.util.Optional;
+import java.util.List;
+import io.mpreg.ejb.tcp.ListenAddress;
+import io.mpreg.ejb.tcp.TcpSettings;
 import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.gate.GateSettings;
@@ -66,7 +70,16 @@ final class TransportKeys {
                 keys.flag("mpreg.transport.certificates", preset.certificates()));
     }
 
-    TicketSettings tickets() {
+    TcpSettings tcp() {
+TcpSettings preset = TcpSettings.defaults();
+Optional<ListenAddress> address = keys.<ListenAddress>rules(TcpSettings.ADDRESS, List.of(), "none, or one address such as 7400 (loopback only), 0.0.0.0:7400 or [::1]:7400", text -> text.matches("(?i)none|off|false") ? List.of() : List.of(ListenAddress.parse(text))).stream().findFirst();
+String tls = keys.text(TcpSettings.TLS, preset.tls()).replaceFirst("(?i)^none$", "");
+String scheme = address.map(ListenAddress::scheme).orElse("");
+if (scheme.equals("tls") && tls.isEmpty()) { keys.problem(TcpSettings.ADDRESS + " begins with tls://, so " + TcpSettings.TLS + " must name an ssl element of Open Liberty or a server-ssl-context of WildFly"); }
+return new TcpSettings(address, tls, keys.number("mpreg.transport.tcp-threads", preset.threads(), 1, 1024), keys.number(TcpSettings.CONNECTIONS, preset.maxClients(), 1, MANY), keys.number("mpreg.transport.tcp-handshakes", preset.maxHandshakes(), 1, MANY), keys.duration("mpreg.transport.tcp-handshake-timeout", preset.handshakeTimeout(), SECOND, HOUR));
+}
+
+TicketSettings tickets() {
         TicketSettings preset = TicketSettings.defaults();
         return new TicketSettings(
                 keys.duration("mpreg.transport.ticket-lifetime", preset.lifetime(), SECOND, HOUR),

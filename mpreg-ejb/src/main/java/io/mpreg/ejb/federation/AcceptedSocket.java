@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket that another cluster's gateway has opened.
+ * A connection that another cluster's gateway has opened.
  *
  * <p><b>Threads.</b> Frames arrive one at a time; everything else is safe for any thread.
  */

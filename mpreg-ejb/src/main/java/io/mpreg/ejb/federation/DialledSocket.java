@@ -1,5 +1,6 @@
 package io.mpreg.ejb.federation;
 
+import io.mpreg.wire.tcp.Purpose;
 import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.engine.federation.spi.LinkListener;
@@ -18,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket to another cluster's gateway.
+ * A WebSocket or TCP connection to another cluster's gateway.
  *
  * <p><b>Threads.</b> One thread connects and reads, and a second one writes, so that neither a send
  * nor a close ever blocks.
@@ -27,7 +28,7 @@ final class DialledSocket implements Channel {
 
     private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
-    private final LinkListener listener;
+    private final LinkListener listener; private final Optional<Purpose> tcp;
 
     // Guarded by this.
     private @Nullable ReadingSocket socket;
@@ -36,7 +37,7 @@ final class DialledSocket implements Channel {
 
     private record Send(ByteBuffer frame, Sent sent) {}
 
-    DialledSocket(LinkListener listener) {
+    DialledSocket(LinkListener listener, boolean asksForTcp) { this.tcp = asksForTcp ? Optional.of(Purpose.GATEWAY) : Optional.empty();
         this.listener = listener;
     }
 
@@ -69,7 +70,7 @@ final class DialledSocket implements Channel {
         if (socket != null) {
             socket.close();
         }
-        socket = new ReadingSocket(authorization);
+        socket = new ReadingSocket(authorization, tcp);
         return socket;
     }
 
@@ -77,7 +78,10 @@ final class DialledSocket implements Channel {
         return Objects.requireNonNull(socket);
     }
 
-    private void received(byte[] array, int from, int to) {
+    /** Returns the warning about an offered TCP port that the link does not use. */
+Optional<String> detour() { return socket().detour(); }
+
+private void received(byte[] array, int from, int to) {
         // Open Liberty's streams fill their blocks with padding.
         boolean isPadding =
                 to - from > 1

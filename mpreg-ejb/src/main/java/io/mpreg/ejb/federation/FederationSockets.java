@@ -1,5 +1,8 @@
 package io.mpreg.ejb.federation;
 
+import io.mpreg.engine.log.LogText;
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.link.ReadingSocket;
@@ -44,35 +47,39 @@ public final class FederationSockets implements LinkDialler, AutoCloseable {
     /** The limit of open sockets, above which incoming ones are refused. */
     static final int MAX_SOCKETS = 1_000;
 
-    private static final String STOPPING = "the server takes no more requests";
+    private static final Logger LOG = System.getLogger(FederationSockets.class.getName()); private static final String STOPPING = "the server takes no more requests";
     private static final int STOP_SECONDS = 2;
 
     private final FederationPort port;
     private final LinkCredentials credentials;
     private final LinkBreakers breakers;
-    private final boolean secured;
+    private final boolean secured; private final boolean tcp;
     private final Platform platform;
     private final ThreadPoolExecutor threads;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final LongAdder refused = new LongAdder();
     private volatile boolean paused;
 
+/** The URLs about whose TCP port the log has a warning. */
+private final Set<URI> detours = ConcurrentHashMap.newKeySet();
+
     /**
      * Loads the credentials.
      *
      * @param secured whether the node demands authentication
-     * @throws io.mpreg.api.MpregConfigException naming the key whose file cannot be used
+     * @param tcp whether the node has the TCP transport
+ * @throws io.mpreg.api.MpregConfigException naming the key whose file cannot be used
      */
     public FederationSockets(
             FederationPort port,
             DialSettings settings,
             LinkBreakers breakers,
-            boolean secured,
+            boolean secured, boolean tcp,
             Platform platform) {
         this.port = port;
         this.credentials = new LinkCredentials(settings);
         this.breakers = breakers;
-        this.secured = secured;
+        this.secured = secured; this.tcp = tcp;
         this.platform = platform;
         threads =
                 new ThreadPoolExecutor(
@@ -88,7 +95,7 @@ public final class FederationSockets implements LinkDialler, AutoCloseable {
     public CompletionStage<Channel> dial(String cluster, URI url, LinkListener listener) {
         CompletableFuture<Channel> result = new CompletableFuture<>();
         try {
-            threads.execute(() -> run(cluster, url, new DialledSocket(listener), result));
+            threads.execute(() -> run(cluster, url, new DialledSocket(listener, tcp), result));
         } catch (IllegalStateException | RejectedExecutionException e) {
             result.completeExceptionally(MpregException.of(ErrorCode.UNAVAILABLE, STOPPING));
         }
@@ -105,7 +112,7 @@ public final class FederationSockets implements LinkDialler, AutoCloseable {
             Optional<String> authorization = credentials.authorization(cluster);
             breakers.guard(cluster, url)
                     .dial(() -> socket.connect(url, credentials::tls, authorization));
-            threads.execute(socket::writeAll);
+            reportDetour(url, socket.detour()); threads.execute(socket::writeAll);
             result.complete(socket);
             socket.readAll();
         } catch (IOException | RuntimeException e) {
@@ -117,7 +124,9 @@ public final class FederationSockets implements LinkDialler, AutoCloseable {
         }
     }
 
-    private static String explain(URI url, Exception failure) {
+    private void reportDetour(URI url, Optional<String> detour) { if (detour.isEmpty()) { detours.remove(url); } else if (detours.add(url)) { LOG.log(Level.WARNING, "the link to " + url + " " + LogText.of(detour.get())); } }
+
+private static String explain(URI url, Exception failure) {
         if (!(failure instanceof MpregException refusal)) {
             return ReadingSocket.explain(
                     url,

@@ -1,5 +1,9 @@
 package io.mpreg.ejb.session;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import io.mpreg.engine.time.Platform;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -75,15 +79,23 @@ public final class Departure implements NotificationListener, AutoCloseable {
         }
     }
 
-    private synchronized CompletableFuture<Void> begin() {
+    /** Waits for the hand-over, or does it on the calling thread if it has not begun. */
+public void finish() {
+try { begin(Runnable::run).get(LIMIT.toSeconds(), TimeUnit.SECONDS); }
+catch (InterruptedException e) { Thread.currentThread().interrupt(); }
+catch (ExecutionException | TimeoutException | RuntimeException e) { LOG.log(Level.WARNING, "the hand-over to the other nodes is incomplete", e); }
+}
+
+private CompletableFuture<Void> begin() { return begin(platform.workers()); }
+
+private synchronized CompletableFuture<Void> begin(Executor thread) {
         if (leaving != null) {
             return leaving;
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
         leaving = done;
         platform.timers().schedule(LIMIT, () -> done.complete(null));
-        platform.workers()
-                .execute(
+        thread.execute(
                         () -> {
                             try {
                                 leave.run();

@@ -62,7 +62,7 @@ public class SessionAcceptor implements SessionPort {
         }
         Caller caller =
                 new Caller(
-                        "ws " + peer.address(),
+                        peer.transport() + " " + peer.address(),
                         peer.user().name(),
                         peer.user().roles(),
                         Caller.Origin.REMOTE);

@@ -108,7 +108,7 @@ final class FabricNodes implements AutoCloseable {
                             new Fabric(
                                     read.fabric(),
                                     read.node().identity(),
-                                    read.socket().secured(),
+                                    read.socket().secured(), read.tcp().isOn(),
                                     platform.platform().with(clock),
                                     new Dialler(),
                                     name -> dataSource));

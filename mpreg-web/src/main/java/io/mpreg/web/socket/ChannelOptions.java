@@ -1,5 +1,7 @@
 package io.mpreg.web.socket;
 
+import io.mpreg.wire.ws.FrameDecoder;
+import io.mpreg.wire.ws.FrameHeadDecoder;
 import io.mpreg.wire.ws.Opcode;
 import java.time.Duration;
 
@@ -20,6 +22,7 @@ public record ChannelOptions(
 
     /** Returns the close reason for a peer that sends the other type of message. */
     String wrongTypeReason() {
-        return subprotocol + (binary ? " takes binary frames only" : " takes text frames only");
-    }
+        return FrameDecoder.wrongTypeReason(subprotocol, opcode());}
+
+FrameDecoder decoder(FrameDecoder.Sink sink) { return new FrameDecoder(sink, FrameHeadDecoder.ofClient(), subprotocol, opcode(), maxFrame); }
 }

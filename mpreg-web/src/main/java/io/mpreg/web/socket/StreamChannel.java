@@ -1,5 +1,6 @@
 package io.mpreg.web.socket;
 
+import io.mpreg.wire.ws.FrameDecoder;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
@@ -99,7 +100,7 @@ public final class StreamChannel
                     new StreamOutput(made.getOutputStream(), data, headroom, this::failed);
             output = out;
             made.getOutputStream().setWriteListener(out);
-            decoder = new FrameDecoder(this, setup().options());
+            decoder = setup().options().decoder(this);
             open();
             Objects.requireNonNull(input).setReadListener(this);
         } catch (IOException | RuntimeException e) {

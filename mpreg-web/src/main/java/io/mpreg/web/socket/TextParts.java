@@ -1,5 +1,6 @@
 package io.mpreg.web.socket;
 
+import io.mpreg.wire.ws.FrameDecoder;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.security;
 
+import java.security.cert.X509Certificate;
 import io.mpreg.api.spi.Identity;
 import java.lang.reflect.Method;
 import java.security.Principal;
@@ -12,9 +13,9 @@ import java.util.Set;
 final class ElytronSecurity implements ServerSecurity {
     private static final String REQUEST = "servlet.handlers.ServletRequestContext";
     private static final String DOMAIN = "auth.server.SecurityDomain";
-    private static final String IDENTITY = "auth.server.SecurityIdentity";
+    private static final String LOGIN = "auth.server.ServerAuthenticationContext"; private static final String IDENTITY = "auth.server.SecurityIdentity";
 
-    private final Method currentDomain;
+    private final VendorApi api; private final Method currentDomain;
     private final Method currentIdentity;
     private final Method adHocIdentity;
     private final Method isAnonymous;
@@ -26,7 +27,7 @@ final class ElytronSecurity implements ServerSecurity {
     private final Method runAs;
 
     private ElytronSecurity(VendorApi api) throws ReflectiveOperationException {
-        currentDomain = api.method(DOMAIN, "getCurrent");
+        this.api = api; currentDomain = api.method(DOMAIN, "getCurrent");
         currentIdentity = api.method(DOMAIN, "getCurrentSecurityIdentity");
         adHocIdentity = api.method(DOMAIN, "createAdHocIdentity", String.class);
         isAnonymous = api.method(IDENTITY, "isAnonymous");
@@ -93,7 +94,25 @@ final class ElytronSecurity implements ServerSecurity {
             return Identity.NONE;
         }
 
-        return new Identity(
+        return described(identity); }
+
+/* These are the steps of Elytron's CLIENT_CERT mechanism when it relies on the trust manager. */
+@Override public Optional<Identity> ownerOf(X509Certificate[] chain) {
+Object domain = VendorApi.call(currentDomain, null);
+if (domain == null) { return Optional.empty(); }
+try (AutoCloseable login = (AutoCloseable) api.method(DOMAIN, "createNewAuthenticationContext").invoke(domain)) {
+Object evidence = api.type("evidence.X509PeerCertificateChainEvidence").getConstructor(X509Certificate[].class).newInstance((Object) chain);
+api.method(LOGIN, "setDecodedEvidencePrincipal", api.type("evidence.Evidence")).invoke(login, evidence);
+Object owner = api.method("evidence.Evidence", "getDecodedPrincipal").invoke(evidence);
+api.method(LOGIN, "setAuthenticationPrincipal", Principal.class).invoke(login, owner);
+return (Boolean) api.method(LOGIN, "authorize").invoke(login) ? Optional.of(described(api.method(LOGIN, "getAuthorizedIdentity").invoke(login))) : Optional.empty();
+} catch (Exception e) {
+System.getLogger(ElytronSecurity.class.getName()).log(System.Logger.Level.DEBUG, "a certificate maps to no user", e);
+return Optional.empty();
+}
+}
+
+private Identity described(Object identity) { return new Identity(
                 ((Principal) VendorApi.get(principal, identity)).getName(),
                 names(VendorApi.get(roles, identity)));
     }

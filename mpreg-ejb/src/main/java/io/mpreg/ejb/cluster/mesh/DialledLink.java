@@ -1,5 +1,7 @@
 package io.mpreg.ejb.cluster.mesh;
 
+import java.util.Optional;
+import io.mpreg.wire.tcp.Purpose;
 import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.engine.cluster.spi.Member;
@@ -74,7 +76,7 @@ final class DialledLink {
         IOException failure = new IOException("the node is stopping");
         for (InetAddress address : seed.resolve()) {
             closeSocket();
-            ReadingSocket made = new ReadingSocket();
+            ReadingSocket made = new ReadingSocket(Optional.empty(), context.tcp() ? Optional.of(Purpose.MEMBER) : Optional.empty());
             socket = made;
             if (closed) {
                 break;
@@ -95,7 +97,10 @@ final class DialledLink {
         throw failure;
     }
 
-    /** Reads until the link ends; returns at once after a mere introduction. */
+    /** Returns the warning about an offered TCP port that the link does not use. */
+Optional<String> detour() { return peer == null ? Optional.empty() : Objects.requireNonNull(socket).detour(); }
+
+/** Reads until the link ends; returns at once after a mere introduction. */
     void read() throws IOException {
         if (peer != null) {
             Objects.requireNonNull(socket).readToEnd();

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
  * The configuration and the services of a mesh.
  *
  * @param failureTimeout the silence after which a peer counts as lost
+ * @param tcp whether to ask peers for their TCP port
  * @param threads runs blocking work, each task on a thread of its own; drops tasks once the node
  *     has stopped
  */
@@ -16,7 +17,7 @@ public record MeshContext(
         PeerIdentity self,
         MemberCredentials credentials,
         Duration failureTimeout,
-        DialPolicy policy,
+        boolean tcp, DialPolicy policy,
         Platform platform,
         Executor threads,
         MeshCounters counters) {

@@ -1,5 +1,6 @@
 package io.mpreg.ejb.cluster.mesh;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.ejb.cluster.seed.Seed;
@@ -110,7 +111,7 @@ final class MeshDialler {
             answered = true;
             book.answered(seed, member);
             log.solved(seed.toString(), seed + " answers now, as node " + member.node());
-            link.read();
+            link.detour().ifPresent(text -> log.warn("TCP " + seed, "the link to " + seed + " " + LogText.of(text))); link.read();
         } catch (PeerRefusedException e) {
             context.counters().refused.increment();
             log.refusal(seed.toString(), e);
@@ -133,12 +134,12 @@ final class MeshDialler {
     private void failed(Seed seed, Exception failure) {
         context.counters().failedDials.increment();
         String reason;
-        if (failure instanceof MpregException refused) {
+        if (failure instanceof MpregException refused && (refused.code() != ErrorCode.UNAVAILABLE || refused.details().containsKey("status"))) {
             reason =
                     "HTTP "
                             + refused.details().getOrDefault("status", 401)
                             + "; is MPREG running there, with mpreg.cluster.url set?";
-        } else if (failure instanceof EOFException) {
+        } else if (failure instanceof EOFException || failure instanceof MpregException) {
             reason = String.valueOf(failure.getMessage());
         } else {
             reason = ReadingSocket.explain(seed.url(), failure);

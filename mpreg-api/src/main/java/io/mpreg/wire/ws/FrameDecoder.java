@@ -1,10 +1,5 @@
-package io.mpreg.web.socket;
+package io.mpreg.wire.ws;
 
-import io.mpreg.wire.ws.CloseCode;
-import io.mpreg.wire.ws.FrameHeadDecoder;
-import io.mpreg.wire.ws.Mask;
-import io.mpreg.wire.ws.Opcode;
-import io.mpreg.wire.ws.ProtocolViolation;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Objects;
@@ -16,23 +11,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Not</b> safe for use by several threads.
  */
-final class FrameDecoder {
+public final class FrameDecoder {
 
     /**
      * Bytes allocated on a frame's declared length alone. Beyond this, the buffer grows as data
      * arrives.
      */
-    static final int UNRESERVED_BYTES = 256 << 10;
+    public static final int UNRESERVED_BYTES = 256 << 10;
 
     /** Bytes kept of a skipped message, to identify its requests. */
-    static final int PREFIX_BYTES = 4 << 10;
+    public static final int PREFIX_BYTES = 4 << 10;
 
     private static final byte[] NOTHING = {};
 
     private final Sink sink;
 
-    private final ChannelOptions options;
-    private final FrameHeadDecoder head = FrameHeadDecoder.ofClient();
+    private final FrameHeadDecoder head; private final String subprotocol; private final int opcode; private final int maxFrame;
 
     // The current frame.
     private byte[] payload = NOTHING;
@@ -49,13 +43,19 @@ final class FrameDecoder {
 
     private long skippedBytes;
 
-    FrameDecoder(Sink sink, ChannelOptions options) {
-        this.sink = sink;
-        this.options = options;
-    }
+    /** Creates a decoder.
+*
+* @param subprotocol the protocol's name, for error texts
+* @param opcode the one type of message that the protocol takes
+* @param maxFrame maximum bytes of a message; longer messages are skipped
+*/
+public FrameDecoder(Sink sink, FrameHeadDecoder head, String subprotocol, int opcode, int maxFrame) {this.sink=sink;this.head=head;this.subprotocol=subprotocol;this.opcode=opcode;this.maxFrame=maxFrame;}
+
+/** Returns the close reason for a peer that sends another type of message than the protocol's. */
+public static String wrongTypeReason(String subprotocol, int opcode) { return subprotocol + (opcode == Opcode.BINARY ? " takes binary frames only" : " takes text frames only"); }
 
     /** The consumer of decoded messages. */
-    interface Sink {
+    public interface Sink {
 
         /** Handles a message and takes ownership of the array. */
         void message(byte[] bytes);
@@ -80,7 +80,7 @@ final class FrameDecoder {
      *
      * @throws ProtocolViolation if a frame is invalid or has the wrong type
      */
-    void take(byte[] bytes, int from, int to) throws ProtocolViolation {
+    public void take(byte[] bytes, int from, int to) throws ProtocolViolation {
         int at = from;
         while (at < to) {
             if (!head.isComplete()) {
@@ -107,11 +107,11 @@ final class FrameDecoder {
 
     private void beginFrame() throws ProtocolViolation {
         boolean data = !Opcode.isControl(head.opcode());
-        if (data && head.opcode() != Opcode.CONTINUATION && head.opcode() != options.opcode()) {
-            throw new ProtocolViolation(CloseCode.UNSUPPORTED, options.wrongTypeReason());
+        if (data && head.opcode() != Opcode.CONTINUATION && head.opcode() != opcode) {
+            throw new ProtocolViolation(CloseCode.UNSUPPORTED, wrongTypeReason(subprotocol, opcode));
         }
         filled = 0;
-        if (data && skippedPrefix == null && head.payload() > options.maxFrame() - partsSize()) {
+        if (data && skippedPrefix == null && head.payload() > maxFrame - partsSize()) {
             startSkipping();
         }
         payload =
@@ -120,7 +120,7 @@ final class FrameDecoder {
                         : new byte[(int) Math.min(head.payload(), UNRESERVED_BYTES)];
     }
 
-    boolean isWithinMessage() {
+    public boolean isWithinMessage() {
         return head.isWithinMessage();
     }
 

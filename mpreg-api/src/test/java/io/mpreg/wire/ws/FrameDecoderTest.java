@@ -1,11 +1,8 @@
-package io.mpreg.web.socket;
+package io.mpreg.wire.ws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.mpreg.wire.ws.CloseCode;
-import io.mpreg.wire.ws.Opcode;
-import io.mpreg.wire.ws.ProtocolViolation;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +48,7 @@ class FrameDecoderTest {
                         got.add(opcode + " " + Arrays.hashCode(payload));
                     }
                 },
-                new ChannelOptions("mpreg.v1.bin", true, most, Duration.ofSeconds(10)));
+                FrameHeadDecoder.ofClient(), "mpreg.v1.bin", Opcode.BINARY, most);
     }
 
     @Test
