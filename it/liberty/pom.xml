@@ -162,6 +162,7 @@
             <liberty.usr>${project.build.directory}/usr</liberty.usr>
             <mpreg.test.port>${test.port}</mpreg.test.port>
             <mpreg.test.https-port>${test.https.port}</mpreg.test.https-port>
+            <mpreg.test.tls>clients</mpreg.test.tls>
             <mpreg.test.keys>${keys}</mpreg.test.keys>
             <mpreg.test.health>http://127.0.0.1:${test.port}/health</mpreg.test.health>
             <mpreg.test.ear>${project.basedir}/../../mpreg-ear/target/mpreg.ear</mpreg.test.ear>

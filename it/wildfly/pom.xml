@@ -137,6 +137,7 @@
             <wildfly.management>23300</wildfly.management>
             <mpreg.test.port>${test.port}</mpreg.test.port>
             <mpreg.test.https-port>${test.https.port}</mpreg.test.https-port>
+            <mpreg.test.tls>node</mpreg.test.tls>
             <mpreg.test.keys>${keys}</mpreg.test.keys>
             <mpreg.test.health>http://127.0.0.1:23300/health</mpreg.test.health>
             <mpreg.test.ear>${project.basedir}/../../mpreg-ear/target/mpreg.ear</mpreg.test.ear>

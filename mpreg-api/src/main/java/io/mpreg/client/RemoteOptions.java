@@ -2,7 +2,6 @@ package io.mpreg.client;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ValueCodec;
-import io.mpreg.client.link.Address;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,7 +13,8 @@ import javax.net.ssl.SSLContext;
 /**
  * The addresses and options of a remote client.
  *
- * @param urls {@code ws}, {@code wss}, {@code tcp} or {@code tls} URLs, tried in turn. A WebSocket URL with {@code ?transport=tcp} logs in there and continues on the TCP port
+ * @param urls {@code ws}, {@code wss}, {@code tcp} or {@code tls} URLs, tried in turn. A WebSocket
+ *     URL with {@code ?transport=tcp} logs in there and continues on the TCP port
  * @param application the client's name in the node's monitor
  * @param credentials the credentials for the handshake, apart from a certificate
  * @param tls the trust store and client certificate for TLS, instead of the JVM's default
@@ -100,7 +100,9 @@ public record RemoteOptions(
                 urls, application, Optional.of(shown), tls, timeout, patience, codec, packFrom);
     }
 
-    /** Uses the trust store and client certificate of a TLS context for {@code wss} and {@code tls}. */
+    /**
+     * Uses the trust store and client certificate of a TLS context for {@code wss} and {@code tls}.
+     */
     public RemoteOptions tls(SSLContext context) {
         return new RemoteOptions(
                 urls,

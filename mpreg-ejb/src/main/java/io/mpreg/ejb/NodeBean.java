@@ -1,6 +1,5 @@
 package io.mpreg.ejb;
 
-import io.mpreg.ejb.tcp.TcpTransport;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
@@ -26,6 +25,7 @@ import io.mpreg.ejb.storage.LocalVitals;
 import io.mpreg.ejb.storage.StorageInUseException;
 import io.mpreg.ejb.storage.StorageOpening;
 import io.mpreg.ejb.storage.StorageProbe;
+import io.mpreg.ejb.tcp.TcpTransport;
 import io.mpreg.ejb.telemetry.Telemetry;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.federation.spi.FederationPort;
@@ -87,7 +87,7 @@ public class NodeBean {
     @Inject Dialler dialler;
     @Inject FederationAcceptor gateways;
     @Inject GuardedDials dials;
-@Inject TcpTransport tcp;
+    @Inject TcpTransport tcp;
 
     @PostConstruct
     void start() {
@@ -117,8 +117,16 @@ public class NodeBean {
             office.open(tickets(configuration, node, platform));
             AccessSettings access = configuration.node().gate().access();
             door.open(node.sessions(), configuration.socket(), access, node.gate().denials());
-            listen(configuration, node, platform); if (fabric != null) { admitMembers(fabric, node); } federate(configuration, node, platform);
-            Consumer<Boolean> pauseLinks = paused -> { tcp.pause(paused); gateways.pause(paused); };
+            listen(configuration, node, platform);
+            if (fabric != null) {
+                admitMembers(fabric, node);
+            }
+            federate(configuration, node, platform);
+            Consumer<Boolean> pauseLinks =
+                    paused -> {
+                        tcp.pause(paused);
+                        gateways.pause(paused);
+                    };
             watch =
                     EndpointWatch.of(
                             node.sessions(),
@@ -158,8 +166,10 @@ public class NodeBean {
         }
         if (departure != null) {
             if (tcp.isOpen()) {
-// The server neither waits for TCP connections nor cuts them.
-departure.finish(); } departure.close();
+                // The server neither waits for TCP connections nor cuts them.
+                departure.finish();
+            }
+            departure.close();
             departure = null;
         }
         office.shut();
@@ -186,7 +196,8 @@ departure.finish(); } departure.close();
             fabric.close();
             fabric = null;
         }
-        tcp.shut(); if (platform != null) {
+        tcp.shut();
+        if (platform != null) {
             platform.close();
             platform = null;
         }
@@ -198,7 +209,9 @@ departure.finish(); } departure.close();
             return new Fabric(
                     settings,
                     configuration.node().identity(),
-                    configuration.socket().secured(), configuration.tcp().isOn(), on.platform(),
+                    configuration.socket().secured(),
+                    configuration.tcp().isOn(),
+                    on.platform(),
                     dialler);
         }
         if (!settings.equals(FabricSettings.defaults())
@@ -210,9 +223,14 @@ departure.finish(); } departure.close();
         return null;
     }
 
-    private void listen(NodeConfiguration configuration, LocalNode of, ServerPlatform on) { tcp.open(configuration.tcp(), on.platform(), (name, count) -> of.monitor().gauge(name, count::getAsLong)); }
+    private void listen(NodeConfiguration configuration, LocalNode of, ServerPlatform on) {
+        tcp.open(
+                configuration.tcp(),
+                on.platform(),
+                (name, count) -> of.monitor().gauge(name, count::getAsLong));
+    }
 
-private void admitMembers(Fabric to, LocalNode of) {
+    private void admitMembers(Fabric to, LocalNode of) {
         to.counters().register((name, count) -> of.monitor().gauge(name, count::getAsLong));
         members.open(to);
     }
@@ -228,7 +246,8 @@ private void admitMembers(Fabric to, LocalNode of) {
                         port,
                         configuration.dialling(),
                         new LinkBreakers(dials, dialler),
-                        secured, configuration.tcp().isOn(),
+                        secured,
+                        configuration.tcp().isOn(),
                         on.platform());
         of.monitor().gauge("federation.sockets.refused", sockets::refused);
         gateways.open(sockets);

@@ -78,6 +78,7 @@ class MainTest {
                 "http://%s/",
                 "HTTP://%s/mpreg/#/queues",
                 "ws://%s/mpreg/ws",
+                "%s?transport=tcp",
                 " http://%s/mpreg/api/v1/"
             })
     void everyAddressOfANodeLeadsToIt(String form) {
@@ -152,6 +153,7 @@ class MainTest {
                 "top --interval soon",
                 "queue discard a --cause=",
                 "queue ls --on staging",
+                "queue ls --on tcp://127.0.0.1:7400",
                 "queue ls --user ann",
                 "bench --bytes 1"
             })

@@ -32,15 +32,23 @@ public record Address(String host, int port) {
     }
 
     /** Returns whether a URL demands TLS. */
-static boolean isSecure(URI url) { return "wss".equalsIgnoreCase(url.getScheme()) || "tls".equalsIgnoreCase(url.getScheme()); }
+    static boolean isSecure(URI url) {
+        return "wss".equalsIgnoreCase(url.getScheme()) || "tls".equalsIgnoreCase(url.getScheme());
+    }
 
-/** Returns whether a URL names the port of the TCP transport. */
-public static boolean isTcp(URI url) { return "tcp".equalsIgnoreCase(url.getScheme()) || "tls".equalsIgnoreCase(url.getScheme()); }
+    /** Returns whether a URL names the port of the TCP transport. */
+    public static boolean isTcp(URI url) {
+        return "tcp".equalsIgnoreCase(url.getScheme()) || "tls".equalsIgnoreCase(url.getScheme());
+    }
 
-/** Returns the port of a URL, or that of its scheme. */
-static int portOf(URI url) { int given = of(url).orElseThrow().port(); int standard = isSecure(url) ? 443 : 80; return given < 0 ? standard : given; }
+    /** Returns the port of a URL, or that of its scheme. */
+    static int portOf(URI url) {
+        int given = of(url).orElseThrow().port();
+        int standard = isSecure(url) ? 443 : 80;
+        return given < 0 ? standard : given;
+    }
 
-/** Returns the host without brackets, for the resolver. */
+    /** Returns the host without brackets, for the resolver. */
     String bare() {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }

@@ -1,6 +1,5 @@
 package io.mpreg.client.link;
 
-import java.util.Locale;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.request.ClientFailures;
@@ -11,6 +10,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Locale;
 import java.util.Map;
 import javax.net.ssl.SSLException;
 
@@ -75,7 +75,11 @@ final class ConnectFailures {
             case NOT_FOUND ->
                     unavailable(url, status, "there is no node at this path; it ends in /mpreg/ws");
             case UNAVAILABLE -> unavailable(url, status, "the node is starting or stopping");
-            default -> unavailable(url, status, cause.isEmpty() ? "the server does not open a WebSocket" : cause);
+            default ->
+                    unavailable(
+                            url,
+                            status,
+                            cause.isEmpty() ? "the server does not open a WebSocket" : cause);
         };
     }
 
@@ -93,7 +97,8 @@ final class ConnectFailures {
         if (failure.contains("fatal alert") && failure.contains("certificate")) {
             return "does the server trust the client's certificate?";
         }
-        return failure.contains("plaintext") || failure.toLowerCase(Locale.ROOT).contains("unrecognized")
+        return failure.contains("plaintext")
+                        || failure.toLowerCase(Locale.ROOT).contains("unrecognized")
                 ? "is this the server's TLS port?"
                 : "does the client trust the server?";
     }

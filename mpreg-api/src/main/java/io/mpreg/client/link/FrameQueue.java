@@ -1,11 +1,10 @@
 package io.mpreg.client.link;
 
-import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.ws.CloseFrame;
+import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.wire.ws.FrameHead;
-import io.mpreg.wire.ws.FrameMasker;
 import io.mpreg.wire.ws.Opcode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,7 +42,8 @@ final class FrameQueue {
      *
      * @param binary true for the binary form, false for one text frame per message
      */
-    FrameQueue(boolean binary, FrameEncoder encoder) { this.encoder = encoder;
+    FrameQueue(boolean binary, FrameEncoder encoder) {
+        this.encoder = encoder;
         this.binary = binary;
     }
 

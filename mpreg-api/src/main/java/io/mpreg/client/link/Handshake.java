@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
  *
  * @param subprotocol the subprotocol that the server chose
  * @param early the bytes that followed the server's response
- * @param offer the TCP port to continue on, if the URL has asked for it and the node has one; no WebSocket is open then
+ * @param offer the TCP port to continue on, if the URL has asked for it and the node has one; no
+ *     WebSocket is open then
  */
 record Handshake(String subprotocol, byte[] early, Optional<TcpOffer> offer) {
 
@@ -59,8 +60,10 @@ record Handshake(String subprotocol, byte[] early, Optional<TcpOffer> offer) {
             throw new ProtocolException("it answers '" + answer.get(0) + "'");
         }
         String offer = headers.get(TcpOffer.HEADER);
-if (offer != null && TcpOffer.isAskedBy(url.getRawQuery())) { return new Handshake("", new byte[0], Optional.of(TcpOffer.decode(offer))); }
-if (!status[1].equals(SWITCHING)) {
+        if (offer != null && TcpOffer.isAskedBy(url.getRawQuery())) {
+            return new Handshake("", new byte[0], Optional.of(TcpOffer.decode(offer)));
+        }
+        if (!status[1].equals(SWITCHING)) {
             throw ConnectFailures.status(
                     url,
                     Integer.parseInt(status[1]),
@@ -113,14 +116,14 @@ if (!status[1].equals(SWITCHING)) {
     }
 
     /** Reads the lines before an empty line. */
-static List<String> head(InputStream in, ByteArrayOutputStream early)
-            throws IOException {
+    static List<String> head(InputStream in, ByteArrayOutputStream early) throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         byte[] some = new byte[4096];
         while (true) {
             int read = in.read(some);
             if (read < 0) {
-                throw new ProtocolException("the connection closed during the handshake; are scheme and port right?");
+                throw new ProtocolException(
+                        "the connection closed during the handshake; are scheme and port right?");
             }
             head.write(some, 0, read);
             String text = head.toString(StandardCharsets.ISO_8859_1);

@@ -1,12 +1,11 @@
 package io.mpreg.client.link;
 
-import io.mpreg.wire.tcp.TcpOffer;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.ErrorCode;
-import org.jspecify.annotations.Nullable;
-import io.mpreg.wire.ws.FrameEncoder;
-import io.mpreg.wire.tcp.Purpose;
+import io.mpreg.api.MpregException;
 import io.mpreg.wire.tcp.Preface;
+import io.mpreg.wire.tcp.Purpose;
+import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.wire.ws.FrameHead;
 import io.mpreg.wire.ws.FrameMasker;
 import io.mpreg.wire.ws.Opcode;
@@ -28,26 +27,30 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking client of a WebSocket endpoint, or of the TCP port that the endpoint offers, with or without TLS. Nodes of a cluster and gateways reach each
- * other through it; it is no API for applications.
+ * A blocking client of a WebSocket endpoint, or of the TCP port that the endpoint offers, with or
+ * without TLS. Nodes of a cluster and gateways reach each other through it; it is no API for
+ * applications.
  *
  * <p><b>Threads.</b> One thread connects and reads; any may write afterwards. {@link #close} may be
  * called by any thread, and never blocks.
  */
 public final class ReadingSocket implements AutoCloseable {
     /** Leaves time for the WebSocket if a firewall drops the packets to the offered port. */
-private static final Duration OFFER_LIMIT = Duration.ofMillis(1_500);
+    private static final Duration OFFER_LIMIT = Duration.ofMillis(1_500);
 
-private final Optional<Purpose> tcp;
+    private final Optional<Purpose> tcp;
     private final Optional<String> authorization;
-    
+
     private final Input input = new Input();
     private final FrameReader reader = new FrameReader(input);
-    private volatile SocketChannel channel; private volatile Socket socket; private volatile boolean closed; private volatile FrameEncoder encoder = new FrameMasker(); private Optional<String> detour = Optional.empty();
+    private volatile SocketChannel channel;
+    private volatile Socket socket;
+    private volatile boolean closed;
+    private volatile FrameEncoder encoder = new FrameMasker();
+    private Optional<String> detour = Optional.empty();
     private Receiver receiver = (array, from, to) -> {};
 
     /** The receiver of binary messages. */
@@ -56,12 +59,15 @@ private final Optional<Purpose> tcp;
         void message(byte[] array, int from, int to) throws IOException;
     }
 
-    /** Creates an unconnected socket.
-*
-* @param authorization the {@code Authorization} header for the endpoint
-* @param tcp the purpose with which to ask for TCP; empty to stay on the WebSocket
-*/
-public ReadingSocket(Optional<String> authorization, Optional<Purpose> tcp) throws IOException { this.tcp = tcp; this.authorization = authorization;
+    /**
+     * Creates an unconnected socket.
+     *
+     * @param authorization the {@code Authorization} header for the endpoint
+     * @param tcp the purpose with which to ask for TCP; empty to stay on the WebSocket
+     */
+    public ReadingSocket(Optional<String> authorization, Optional<Purpose> tcp) throws IOException {
+        this.tcp = tcp;
+        this.authorization = authorization;
         channel = SocketChannel.open();
         socket = channel.socket();
     }
@@ -72,7 +78,8 @@ public ReadingSocket(Optional<String> authorization, Optional<Purpose> tcp) thro
      * @param address the address to connect to; TLS verifies the host of the URL
      * @param tls the context for {@code wss}
      * @param limit the longest wait for each step and each read, until {@link #readToEnd}
-     * @throws io.mpreg.api.MpregException if the server answers with an HTTP status other than 101, or the node refuses the preface
+     * @throws io.mpreg.api.MpregException if the server answers with an HTTP status other than 101,
+     *     or the node refuses the preface
      */
     public void connect(
             URI url,
@@ -83,13 +90,19 @@ public ReadingSocket(Optional<String> authorization, Optional<Purpose> tcp) thro
             Receiver messages)
             throws IOException {
         receiver = messages;
-Dial dial = new Dial(address, tls, subprotocol, limit);
-Handshake answer = dial.endpoint(tcp.isPresent() ? URI.create(url + "?" + TcpOffer.QUERY) : url);
-reader.begin(answer.offer().isPresent() ? dial.follow(url, answer.offer().get()) : answer.early());
-}
+        Dial dial = new Dial(address, tls, subprotocol, limit);
+        Handshake answer =
+                dial.endpoint(tcp.isPresent() ? URI.create(url + "?" + TcpOffer.QUERY) : url);
+        reader.begin(
+                answer.offer().isPresent()
+                        ? dial.follow(url, answer.offer().get())
+                        : answer.early());
+    }
 
-/** Returns the warning that the caller must log if an offered TCP port could not be used. */
-public Optional<String> detour() { return detour; }
+    /** Returns the warning that the caller must log if an offered TCP port could not be used. */
+    public Optional<String> detour() {
+        return detour;
+    }
 
     /** Writes a binary message. */
     public void write(byte[] message) throws IOException {
@@ -132,7 +145,8 @@ public Optional<String> detour() { return detour; }
     }
 
     @Override
-    public void close() { closed = true;
+    public void close() {
+        closed = true;
         try {
             channel.close();
         } catch (IOException e) {
@@ -142,52 +156,81 @@ public Optional<String> detour() { return detour; }
     }
 
     /** The connections of one attempt, which all go to the same address. */
-private final class Dial {
-private final InetAddress address; private final Supplier<SSLContext> tls; private final String subprotocol; private final Duration limit;
+    private final class Dial {
+        private final InetAddress address;
+        private final Supplier<SSLContext> tls;
+        private final String subprotocol;
+        private final Duration limit;
 
-Dial(InetAddress address, Supplier<SSLContext> tls, String subprotocol, Duration limit) { this.address = address; this.tls = tls; this.subprotocol = subprotocol; this.limit = limit; }
+        Dial(InetAddress address, Supplier<SSLContext> tls, String subprotocol, Duration limit) {
+            this.address = address;
+            this.tls = tls;
+            this.subprotocol = subprotocol;
+            this.limit = limit;
+        }
 
-Handshake endpoint(URI url) throws IOException { open(url, limit); return Handshake.of(socket, url, authorization, List.of(subprotocol)); }
+        Handshake endpoint(URI url) throws IOException {
+            open(url, limit);
+            return Handshake.of(socket, url, authorization, List.of(subprotocol));
+        }
 
-/** Continues on the offered port, or returns to the endpoint; returns the early bytes. */
-byte[] follow(URI endpoint, TcpOffer offer) throws IOException {
-URI target;
-try { target = TcpHandshake.target(endpoint, offer); } catch (MpregException unencrypted) { return back(endpoint, unencrypted.getMessage()); }
-try {
-renew();
-open(target, OFFER_LIMIT);
-byte[] early = TcpHandshake.perform(target, new Preface(tcp.orElseThrow(), offer.ticket()), socket.getInputStream(), socket.getOutputStream());
-encoder = FrameEncoder.UNMASKED;
-return early;
-} catch (IOException e) { return back(endpoint, target + ": " + explain(target, e)); }
-catch (MpregException e) {
-if (e.code() != ErrorCode.NOT_AUTHENTICATED) { throw e; }
-return back(endpoint, e.getMessage() + "; does the port lead to another node?");
-}
-}
+        /** Continues on the offered port, or returns to the endpoint; returns the early bytes. */
+        byte[] follow(URI endpoint, TcpOffer offer) throws IOException {
+            URI target;
+            try {
+                target = TcpHandshake.target(endpoint, offer);
+            } catch (MpregException unencrypted) {
+                return back(endpoint, unencrypted.getMessage());
+            }
+            try {
+                renew();
+                open(target, OFFER_LIMIT);
+                byte[] early =
+                        TcpHandshake.perform(
+                                target,
+                                new Preface(tcp.orElseThrow(), offer.ticket()),
+                                socket.getInputStream(),
+                                socket.getOutputStream());
+                encoder = FrameEncoder.UNMASKED;
+                return early;
+            } catch (IOException e) {
+                return back(endpoint, target + ": " + explain(target, e));
+            } catch (MpregException e) {
+                if (e.code() != ErrorCode.NOT_AUTHENTICATED) {
+                    throw e;
+                }
+                return back(endpoint, e.getMessage() + "; does the port lead to another node?");
+            }
+        }
 
-private byte[] back(URI endpoint, @Nullable String cause) throws IOException {
-detour = Optional.of("stays on its WebSocket: " + cause);
-renew();
-return endpoint(endpoint).early();
-}
+        private byte[] back(URI endpoint, @Nullable String cause) throws IOException {
+            detour = Optional.of("stays on its WebSocket: " + cause);
+            renew();
+            return endpoint(endpoint).early();
+        }
 
-private void renew() throws IOException {
-channel.close();
-channel = SocketChannel.open();
-socket = channel.socket();
-if (closed) { channel.close(); }
-}
+        private void renew() throws IOException {
+            channel.close();
+            channel = SocketChannel.open();
+            socket = channel.socket();
+            if (closed) {
+                channel.close();
+            }
+        }
 
-private void open(URI url, Duration connectLimit) throws IOException {
-socket.connect(new InetSocketAddress(address, Address.portOf(url)), (int) connectLimit.toMillis());
-socket.setTcpNoDelay(true);
-socket.setSoTimeout((int) limit.toMillis());
-if (Address.isSecure(url)) { socket = ClientTls.over(socket, url, tls.get()); }
-}
-}
+        private void open(URI url, Duration connectLimit) throws IOException {
+            socket.connect(
+                    new InetSocketAddress(address, Address.portOf(url)),
+                    (int) connectLimit.toMillis());
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout((int) limit.toMillis());
+            if (Address.isSecure(url)) {
+                socket = ClientTls.over(socket, url, tls.get());
+            }
+        }
+    }
 
-/** The source and the sink of the frame reader. */
+    /** The source and the sink of the frame reader. */
     private final class Input implements ReadableByteChannel, FrameReader.Sink {
         @Override
         public int read(ByteBuffer into) throws IOException {

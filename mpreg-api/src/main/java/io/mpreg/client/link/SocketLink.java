@@ -1,15 +1,15 @@
 package io.mpreg.client.link;
 
-import io.mpreg.wire.ws.FrameEncoder;
-import java.nio.channels.ByteChannel;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.ws.CloseCode;
 import io.mpreg.wire.ws.CloseFrame;
+import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.wire.ws.ProtocolViolation;
 import java.io.IOException;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -63,14 +63,16 @@ final class SocketLink implements Link, FrameReader.Sink {
     /** True while a thread is responsible for writing; guarded by the lock. */
     private boolean writing;
 
-    /** A connection after its handshake.
-*
-* @param stream the socket itself, or TLS over it
-* @param binary true if the binary form was negotiated
-*/
-record Opened(SocketChannel socket, ByteChannel stream, FrameEncoder encoder, boolean binary) {}
+    /**
+     * A connection after its handshake.
+     *
+     * @param stream the socket itself, or TLS over it
+     * @param binary true if the binary form was negotiated
+     */
+    record Opened(SocketChannel socket, ByteChannel stream, FrameEncoder encoder, boolean binary) {}
 
-SocketLink(Opened opened, Inbound inbound, ClientThreads threads) throws IOException { this.channel = opened.stream();
+    SocketLink(Opened opened, Inbound inbound, ClientThreads threads) throws IOException {
+        this.channel = opened.stream();
         this.inbound = inbound;
         this.threads = threads;
         this.binary = opened.binary();
@@ -276,7 +278,8 @@ SocketLink(Opened opened, Inbound inbound, ClientThreads threads) throws IOExcep
             rest(0);
         }
         // A key that was not selected still shows the readiness of an earlier turn.
-boolean selected = selector.selectedKeys().remove(key); boolean readable = selected && key.isReadable();
+        boolean selected = selector.selectedKeys().remove(key);
+        boolean readable = selected && key.isReadable();
         busy = false;
         boolean writable = selected && key.isWritable();
         if (readable && !reader.read(channel)) {

@@ -53,8 +53,10 @@ public final class WebSocketConnector implements Connector {
     @Override
     public CompletionStage<Link> open(Link.Inbound inbound) {
         URI url = urls.get(Math.floorMod(turn.getAndIncrement(), urls.size()));
-        if (SocketConnector.leadsToTcp(url)) { return sockets.open(url, inbound).orElseGet(() -> withoutThread(url)); }
-if (SocketConnector.suits(url)) {
+        if (SocketConnector.leadsToTcp(url)) {
+            return sockets.open(url, inbound).orElseGet(() -> withoutThread(url));
+        }
+        if (SocketConnector.suits(url)) {
             Optional<CompletionStage<Link>> plain = sockets.open(url, inbound);
             if (plain.isPresent()) {
                 return plain.get();
@@ -63,9 +65,15 @@ if (SocketConnector.suits(url)) {
         return openByJdk(url, inbound);
     }
 
-    private static CompletionStage<Link> withoutThread(URI url) { return CompletableFuture.failedFuture(MpregException.of(ErrorCode.BAD_CONFIGURATION, url + ": TCP needs a thread of its own, and ClientThreads.dedicate gives none")); }
+    private static CompletionStage<Link> withoutThread(URI url) {
+        return CompletableFuture.failedFuture(
+                MpregException.of(
+                        ErrorCode.BAD_CONFIGURATION,
+                        url
+                                + ": TCP needs a thread of its own, and ClientThreads.dedicate gives none"));
+    }
 
-private CompletionStage<Link> openByJdk(URI url, Link.Inbound inbound) {
+    private CompletionStage<Link> openByJdk(URI url, Link.Inbound inbound) {
         if (url.getHost() == null) {
             return CompletableFuture.failedFuture(
                     MpregException.of(

@@ -26,7 +26,10 @@ public final class FrameDecoder {
 
     private final Sink sink;
 
-    private final FrameHeadDecoder head; private final String subprotocol; private final int opcode; private final int maxFrame;
+    private final FrameHeadDecoder head;
+    private final String subprotocol;
+    private final int opcode;
+    private final int maxFrame;
 
     // The current frame.
     private byte[] payload = NOTHING;
@@ -43,16 +46,31 @@ public final class FrameDecoder {
 
     private long skippedBytes;
 
-    /** Creates a decoder.
-*
-* @param subprotocol the protocol's name, for error texts
-* @param opcode the one type of message that the protocol takes
-* @param maxFrame maximum bytes of a message; longer messages are skipped
-*/
-public FrameDecoder(Sink sink, FrameHeadDecoder head, String subprotocol, int opcode, int maxFrame) {this.sink=sink;this.head=head;this.subprotocol=subprotocol;this.opcode=opcode;this.maxFrame=maxFrame;}
+    /**
+     * Creates a decoder.
+     *
+     * @param subprotocol the protocol's name, for error texts
+     * @param opcode the one type of message that the protocol takes
+     * @param maxFrame maximum bytes of a message; longer messages are skipped
+     */
+    public FrameDecoder(
+            Sink sink, FrameHeadDecoder head, String subprotocol, int opcode, int maxFrame) {
+        this.sink = sink;
+        this.head = head;
+        this.subprotocol = subprotocol;
+        this.opcode = opcode;
+        this.maxFrame = maxFrame;
+    }
 
-/** Returns the close reason for a peer that sends another type of message than the protocol's. */
-public static String wrongTypeReason(String subprotocol, int opcode) { return subprotocol + (opcode == Opcode.BINARY ? " takes binary frames only" : " takes text frames only"); }
+    /**
+     * Returns the close reason for a peer that sends another type of message than the protocol's.
+     */
+    public static String wrongTypeReason(String subprotocol, int opcode) {
+        return subprotocol
+                + (opcode == Opcode.BINARY
+                        ? " takes binary frames only"
+                        : " takes text frames only");
+    }
 
     /** The consumer of decoded messages. */
     public interface Sink {
@@ -108,7 +126,8 @@ public static String wrongTypeReason(String subprotocol, int opcode) { return su
     private void beginFrame() throws ProtocolViolation {
         boolean data = !Opcode.isControl(head.opcode());
         if (data && head.opcode() != Opcode.CONTINUATION && head.opcode() != opcode) {
-            throw new ProtocolViolation(CloseCode.UNSUPPORTED, wrongTypeReason(subprotocol, opcode));
+            throw new ProtocolViolation(
+                    CloseCode.UNSUPPORTED, wrongTypeReason(subprotocol, opcode));
         }
         filled = 0;
         if (data && skippedPrefix == null && head.payload() > maxFrame - partsSize()) {

@@ -32,7 +32,9 @@ public final class FrameHeadDecoder {
         return new FrameHeadDecoder(true);
     }
 
-    /** Creates a decoder for frames without masks: those of a server, and all on the TCP transport. */
+    /**
+     * Creates a decoder for frames without masks: those of a server, and all on the TCP transport.
+     */
     public static FrameHeadDecoder ofServer() {
         return new FrameHeadDecoder(false);
     }

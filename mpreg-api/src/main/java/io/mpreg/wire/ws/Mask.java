@@ -17,8 +17,10 @@ public final class Mask {
 
     /** Masks bytes in place, or unmasks them. */
     public static void apply(byte[] array, int from, int to, int key) {
-        if (key == 0) {return;}
-long twice = (key & 0xFFFF_FFFFL) | ((long) key << Integer.SIZE);
+        if (key == 0) {
+            return;
+        }
+        long twice = (key & 0xFFFF_FFFFL) | ((long) key << Integer.SIZE);
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
             LONGS.set(array, at, (long) LONGS.get(array, at) ^ twice);

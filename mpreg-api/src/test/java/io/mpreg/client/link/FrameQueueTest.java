@@ -1,6 +1,5 @@
 package io.mpreg.client.link;
 
-import io.mpreg.wire.ws.FrameMasker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
@@ -12,6 +11,7 @@ import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.StringCache;
+import io.mpreg.wire.ws.FrameMasker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -115,7 +115,8 @@ class SocketLinkTest {
 
     private CompletionStage<Link> opening() {
         return new SocketConnector(
-                        Optional.of(Credentials.bearer(() -> "x")), Optional.empty(),
+                        Optional.of(Credentials.bearer(() -> "x")),
+                        Optional.empty(),
                         threads,
                         List.of(BINARY, JSON),
                         Duration.ofSeconds(TIMEOUT_S))

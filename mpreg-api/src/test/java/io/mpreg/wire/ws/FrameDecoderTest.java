@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +47,10 @@ class FrameDecoderTest {
                         got.add(opcode + " " + Arrays.hashCode(payload));
                     }
                 },
-                FrameHeadDecoder.ofClient(), "mpreg.v1.bin", Opcode.BINARY, most);
+                FrameHeadDecoder.ofClient(),
+                "mpreg.v1.bin",
+                Opcode.BINARY,
+                most);
     }
 
     @Test

@@ -57,12 +57,14 @@ public final class Fabric implements AutoCloseable {
      *
      * @param secured whether the node demands authentication of its clients
      * @param tcp whether the node has the TCP transport
- * @throws MpregConfigException if the settings are incomplete or a file cannot be used
+     * @throws MpregConfigException if the settings are incomplete or a file cannot be used
      */
     public Fabric(
             FabricSettings settings,
             NodeIdentity node,
-            boolean secured, boolean tcp, Platform platform,
+            boolean secured,
+            boolean tcp,
+            Platform platform,
             Dialler dialler) {
         this(settings, node, secured, tcp, platform, dialler, InitialContext::doLookup);
     }
@@ -70,7 +72,9 @@ public final class Fabric implements AutoCloseable {
     Fabric(
             FabricSettings settings,
             NodeIdentity node,
-            boolean secured, boolean tcp, Platform platform,
+            boolean secured,
+            boolean tcp,
+            Platform platform,
             Dialler dialler,
             TableSeeds.Naming naming) {
         check(settings, secured);
@@ -102,7 +106,8 @@ public final class Fabric implements AutoCloseable {
                         self,
                         credentials,
                         settings.failureTimeout(),
-                        tcp, new Guarded(dialler),
+                        tcp,
+                        new Guarded(dialler),
                         platform,
                         this::execute,
                         counters);

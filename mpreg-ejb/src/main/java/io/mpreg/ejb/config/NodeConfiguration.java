@@ -1,12 +1,12 @@
 package io.mpreg.ejb.config;
 
-import io.mpreg.ejb.tcp.TcpSettings;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.ejb.cluster.FabricSettings;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.ejb.federation.DialSettings;
 import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.ejb.tcp.TcpSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.node.NodeSettings;
@@ -36,7 +36,8 @@ public record NodeConfiguration(
         NodeSettings node,
         WorkerSettings workers,
         SocketSettings socket,
-        TcpSettings tcp, TicketSettings tickets,
+        TcpSettings tcp,
+        TicketSettings tickets,
         FabricSettings fabric,
         DialSettings dialling,
         OperatorKeys operator,
@@ -88,7 +89,8 @@ public record NodeConfiguration(
         WorkerSettings workers = own.workers();
         SocketSettings socket = transport.socket();
         GateSettings gate = transport.gate(socket, names);
-        TcpSettings tcp = transport.tcp(); TicketSettings tickets = transport.tickets();
+        TcpSettings tcp = transport.tcp();
+        TicketSettings tickets = transport.tickets();
         ClusterKeys cluster = new ClusterKeys(keys);
         FabricSettings fabric = cluster.fabric();
         PubSubSettings pubSub = systems.pubSub();
@@ -121,7 +123,9 @@ public record NodeConfiguration(
         return new NodeConfiguration(
                 node,
                 workers,
-                socket, tcp, tickets,
+                socket,
+                tcp,
+                tickets,
                 fabric,
                 dialling,
                 operator,

@@ -1,11 +1,9 @@
 package io.mpreg.ejb.config;
 
-import java.util.Optional;
-import java.util.List;
-import io.mpreg.ejb.tcp.ListenAddress;
-import io.mpreg.ejb.tcp.TcpSettings;
 import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.ejb.tcp.ListenAddress;
+import io.mpreg.ejb.tcp.TcpSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -16,6 +14,8 @@ import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
 import io.mpreg.wire.name.TopicGrammar;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The keys of connections and of the sessions on them. */
@@ -71,15 +71,42 @@ final class TransportKeys {
     }
 
     TcpSettings tcp() {
-TcpSettings preset = TcpSettings.defaults();
-Optional<ListenAddress> address = keys.<ListenAddress>rules(TcpSettings.ADDRESS, List.of(), "none, or one address such as 7400 (loopback only), 0.0.0.0:7400 or [::1]:7400", text -> text.matches("(?i)none|off|false") ? List.of() : List.of(ListenAddress.parse(text))).stream().findFirst();
-String tls = keys.text(TcpSettings.TLS, preset.tls()).replaceFirst("(?i)^none$", "");
-String scheme = address.map(ListenAddress::scheme).orElse("");
-if (scheme.equals("tls") && tls.isEmpty()) { keys.problem(TcpSettings.ADDRESS + " begins with tls://, so " + TcpSettings.TLS + " must name an ssl element of Open Liberty or a server-ssl-context of WildFly"); }
-return new TcpSettings(address, tls, keys.number("mpreg.transport.tcp-threads", preset.threads(), 1, 1024), keys.number(TcpSettings.CONNECTIONS, preset.maxClients(), 1, MANY), keys.number("mpreg.transport.tcp-handshakes", preset.maxHandshakes(), 1, MANY), keys.duration("mpreg.transport.tcp-handshake-timeout", preset.handshakeTimeout(), SECOND, HOUR));
-}
+        TcpSettings preset = TcpSettings.defaults();
+        Optional<ListenAddress> address =
+                keys
+                        .<ListenAddress>rules(
+                                TcpSettings.ADDRESS,
+                                List.of(),
+                                "none, or one address such as 7400 (loopback only), 0.0.0.0:7400 or [::1]:7400",
+                                text ->
+                                        text.matches("(?i)none|off|false")
+                                                ? List.of()
+                                                : List.of(ListenAddress.parse(text)))
+                        .stream()
+                        .findFirst();
+        String tls = keys.text(TcpSettings.TLS, preset.tls()).replaceFirst("(?i)^none$", "");
+        String scheme = address.map(ListenAddress::scheme).orElse("");
+        if (scheme.equals("tls") && tls.isEmpty()) {
+            keys.problem(
+                    TcpSettings.ADDRESS
+                            + " begins with tls://, so "
+                            + TcpSettings.TLS
+                            + " must name an ssl element of Open Liberty or a server-ssl-context of WildFly");
+        }
+        return new TcpSettings(
+                address,
+                tls,
+                keys.number("mpreg.transport.tcp-threads", preset.threads(), 1, 1024),
+                keys.number(TcpSettings.CONNECTIONS, preset.maxClients(), 1, MANY),
+                keys.number("mpreg.transport.tcp-handshakes", preset.maxHandshakes(), 1, MANY),
+                keys.duration(
+                        "mpreg.transport.tcp-handshake-timeout",
+                        preset.handshakeTimeout(),
+                        SECOND,
+                        HOUR));
+    }
 
-TicketSettings tickets() {
+    TicketSettings tickets() {
         TicketSettings preset = TicketSettings.defaults();
         return new TicketSettings(
                 keys.duration("mpreg.transport.ticket-lifetime", preset.lifetime(), SECOND, HOUR),

@@ -1,11 +1,11 @@
 package io.mpreg.ejb.federation;
 
-import io.mpreg.wire.tcp.Purpose;
 import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.tcp.Purpose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -28,7 +28,8 @@ final class DialledSocket implements Channel {
 
     private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
-    private final LinkListener listener; private final Optional<Purpose> tcp;
+    private final LinkListener listener;
+    private final Optional<Purpose> tcp;
 
     // Guarded by this.
     private @Nullable ReadingSocket socket;
@@ -37,7 +38,8 @@ final class DialledSocket implements Channel {
 
     private record Send(ByteBuffer frame, Sent sent) {}
 
-    DialledSocket(LinkListener listener, boolean asksForTcp) { this.tcp = asksForTcp ? Optional.of(Purpose.GATEWAY) : Optional.empty();
+    DialledSocket(LinkListener listener, boolean asksForTcp) {
+        this.tcp = asksForTcp ? Optional.of(Purpose.GATEWAY) : Optional.empty();
         this.listener = listener;
     }
 
@@ -79,9 +81,11 @@ final class DialledSocket implements Channel {
     }
 
     /** Returns the warning about an offered TCP port that the link does not use. */
-Optional<String> detour() { return socket().detour(); }
+    Optional<String> detour() {
+        return socket().detour();
+    }
 
-private void received(byte[] array, int from, int to) {
+    private void received(byte[] array, int from, int to) {
         // Open Liberty's streams fill their blocks with padding.
         boolean isPadding =
                 to - from > 1

@@ -1,8 +1,5 @@
 package io.mpreg.ejb.federation;
 
-import io.mpreg.engine.log.LogText;
-import java.lang.System.Logger.Level;
-import java.lang.System.Logger;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.link.ReadingSocket;
@@ -10,12 +7,15 @@ import io.mpreg.ejb.session.User;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
+import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.wire.ws.CloseCode;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
@@ -47,39 +47,43 @@ public final class FederationSockets implements LinkDialler, AutoCloseable {
     /** The limit of open sockets, above which incoming ones are refused. */
     static final int MAX_SOCKETS = 1_000;
 
-    private static final Logger LOG = System.getLogger(FederationSockets.class.getName()); private static final String STOPPING = "the server takes no more requests";
+    private static final Logger LOG = System.getLogger(FederationSockets.class.getName());
+    private static final String STOPPING = "the server takes no more requests";
     private static final int STOP_SECONDS = 2;
 
     private final FederationPort port;
     private final LinkCredentials credentials;
     private final LinkBreakers breakers;
-    private final boolean secured; private final boolean tcp;
+    private final boolean secured;
+    private final boolean tcp;
     private final Platform platform;
     private final ThreadPoolExecutor threads;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final LongAdder refused = new LongAdder();
     private volatile boolean paused;
 
-/** The URLs about whose TCP port the log has a warning. */
-private final Set<URI> detours = ConcurrentHashMap.newKeySet();
+    /** The URLs about whose TCP port the log has a warning. */
+    private final Set<URI> detours = ConcurrentHashMap.newKeySet();
 
     /**
      * Loads the credentials.
      *
      * @param secured whether the node demands authentication
      * @param tcp whether the node has the TCP transport
- * @throws io.mpreg.api.MpregConfigException naming the key whose file cannot be used
+     * @throws io.mpreg.api.MpregConfigException naming the key whose file cannot be used
      */
     public FederationSockets(
             FederationPort port,
             DialSettings settings,
             LinkBreakers breakers,
-            boolean secured, boolean tcp,
+            boolean secured,
+            boolean tcp,
             Platform platform) {
         this.port = port;
         this.credentials = new LinkCredentials(settings);
         this.breakers = breakers;
-        this.secured = secured; this.tcp = tcp;
+        this.secured = secured;
+        this.tcp = tcp;
         this.platform = platform;
         threads =
                 new ThreadPoolExecutor(
@@ -112,7 +116,8 @@ private final Set<URI> detours = ConcurrentHashMap.newKeySet();
             Optional<String> authorization = credentials.authorization(cluster);
             breakers.guard(cluster, url)
                     .dial(() -> socket.connect(url, credentials::tls, authorization));
-            reportDetour(url, socket.detour()); threads.execute(socket::writeAll);
+            reportDetour(url, socket.detour());
+            threads.execute(socket::writeAll);
             result.complete(socket);
             socket.readAll();
         } catch (IOException | RuntimeException e) {
@@ -124,9 +129,15 @@ private final Set<URI> detours = ConcurrentHashMap.newKeySet();
         }
     }
 
-    private void reportDetour(URI url, Optional<String> detour) { if (detour.isEmpty()) { detours.remove(url); } else if (detours.add(url)) { LOG.log(Level.WARNING, "the link to " + url + " " + LogText.of(detour.get())); } }
+    private void reportDetour(URI url, Optional<String> detour) {
+        if (detour.isEmpty()) {
+            detours.remove(url);
+        } else if (detours.add(url)) {
+            LOG.log(Level.WARNING, "the link to " + url + " " + LogText.of(detour.get()));
+        }
+    }
 
-private static String explain(URI url, Exception failure) {
+    private static String explain(URI url, Exception failure) {
         if (!(failure instanceof MpregException refusal)) {
             return ReadingSocket.explain(
                     url,

@@ -1,15 +1,15 @@
 package io.mpreg.ejb.session;
 
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import io.mpreg.engine.time.Platform;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.management.AttributeChangeNotification;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -80,15 +80,21 @@ public final class Departure implements NotificationListener, AutoCloseable {
     }
 
     /** Waits for the hand-over, or does it on the calling thread if it has not begun. */
-public void finish() {
-try { begin(Runnable::run).get(LIMIT.toSeconds(), TimeUnit.SECONDS); }
-catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-catch (ExecutionException | TimeoutException | RuntimeException e) { LOG.log(Level.WARNING, "the hand-over to the other nodes is incomplete", e); }
-}
+    public void finish() {
+        try {
+            begin(Runnable::run).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+            LOG.log(Level.WARNING, "the hand-over to the other nodes is incomplete", e);
+        }
+    }
 
-private CompletableFuture<Void> begin() { return begin(platform.workers()); }
+    private CompletableFuture<Void> begin() {
+        return begin(platform.workers());
+    }
 
-private synchronized CompletableFuture<Void> begin(Executor thread) {
+    private synchronized CompletableFuture<Void> begin(Executor thread) {
         if (leaving != null) {
             return leaving;
         }
@@ -96,13 +102,13 @@ private synchronized CompletableFuture<Void> begin(Executor thread) {
         leaving = done;
         platform.timers().schedule(LIMIT, () -> done.complete(null));
         thread.execute(
-                        () -> {
-                            try {
-                                leave.run();
-                            } finally {
-                                done.complete(null);
-                            }
-                        });
+                () -> {
+                    try {
+                        leave.run();
+                    } finally {
+                        done.complete(null);
+                    }
+                });
         return done;
     }
 

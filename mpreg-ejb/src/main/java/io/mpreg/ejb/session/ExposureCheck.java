@@ -57,10 +57,22 @@ public final class ExposureCheck {
         } else if (!hosts.isEmpty() && hosts.stream().allMatch(ExposureCheck::isLoopback)) {
             LOG.log(Level.INFO, "the server listens on the loopback address only: " + hosts);
         } else {
-            warn(hosts.isEmpty() ? "may listen beyond loopback" : "listens beyond loopback, on " + hosts); } }
+            warn(
+                    hosts.isEmpty()
+                            ? "may listen beyond loopback"
+                            : "listens beyond loopback, on " + hosts);
+        }
+    }
 
-/** Logs the warning, with a phrase that says where the open node listens. */
-public static void warn(String listens) { LOG.log(Level.WARNING, "the node is open and " + listens + ": whoever reaches the server connects without credentials. Set" + " mpreg.transport.secured; see docs/how-to/secure.md"); }
+    /** Logs the warning, with a phrase that says where the open node listens. */
+    public static void warn(String listens) {
+        LOG.log(
+                Level.WARNING,
+                "the node is open and "
+                        + listens
+                        + ": whoever reaches the server connects without credentials. Set"
+                        + " mpreg.transport.secured; see docs/how-to/secure.md");
+    }
 
     private Set<String> hosts() {
         Set<String> hosts = new TreeSet<>();

@@ -18,6 +18,8 @@ public record Peer(String transport, String address, String subprotocol, User us
         Objects.requireNonNull(user, "user");
     }
 
-/** Creates the peer of a WebSocket. */
-public Peer(String address, String subprotocol, User user) { this("ws", address, subprotocol, user); }
+    /** Creates the peer of a WebSocket. */
+    public Peer(String address, String subprotocol, User user) {
+        this("ws", address, subprotocol, user);
+    }
 }

@@ -1,99 +1,163 @@
 package io.mpreg.ejb.tcp;
 
-import javax.net.ssl.SSLException;
-import io.mpreg.ejb.session.Peer;
-import java.util.Objects;
-import java.util.Map;
-import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.ejb.session.User;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
-import io.mpreg.ejb.session.PeerPort;
-import io.mpreg.wire.tcp.TcpOffer;
-import java.util.EnumMap;
-import java.util.function.Function;
-import io.mpreg.api.MpregException;
-import javax.net.ssl.SSLEngine;
 import io.mpreg.api.ErrorCode;
-import io.mpreg.wire.tcp.Preface;
-import io.mpreg.ejb.session.TicketPort;
-import java.util.UUID;
+import io.mpreg.api.MpregException;
+import io.mpreg.ejb.session.Peer;
+import io.mpreg.ejb.session.PeerPort;
 import io.mpreg.ejb.session.SessionPort;
-import java.security.MessageDigest;
 import io.mpreg.ejb.session.SocketSettings;
-/** The rules for entering a node by TCP. Every identity is the container's: that of a ticket, or the owner of a client certificate.
-*
-* <p>An anonymous peer's ticket is a <i>pass</i>: a random text for each purpose that lasts as long as the listener. It shows only that the peer has reached this node's endpoint, and strangers cannot use up the users' tickets with it.
-*/
+import io.mpreg.ejb.session.TicketPort;
+import io.mpreg.ejb.session.User;
+import io.mpreg.wire.tcp.Preface;
+import io.mpreg.wire.tcp.Purpose;
+import io.mpreg.wire.tcp.TcpOffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+/**
+ * The rules for entering a node by TCP. Every identity is the container's: that of a ticket, or the
+ * owner of a client certificate.
+ *
+ * <p>An anonymous peer's ticket is a <i>pass</i>: a random text for each purpose that lasts as long
+ * as the listener. It shows only that the peer has reached this node's endpoint, and strangers
+ * cannot use up the users' tickets with it.
+ */
 final class NodeAdmission implements TcpAdmission {
 
-private final Ports ports;
-private final String scheme;
-private final ServerTls tls;
-private final Map<Purpose, String> passes = new EnumMap<>(Purpose.class);
-private volatile boolean paused;
+    private final Ports ports;
+    private final String scheme;
+    private final ServerTls tls;
+    private final Map<Purpose, String> passes = new EnumMap<>(Purpose.class);
+    private volatile boolean paused;
 
-/** The services that the WebSocket endpoints use too.
-*
-* @param owners returns the owner of a certificate chain, or the anonymous user
-*/
-record Ports(SessionPort sessions, TicketPort tickets, PeerPort members, PeerPort gateways, Function<X509Certificate[], User> owners) {}
+    /**
+     * The services that the WebSocket endpoints use too.
+     *
+     * @param owners returns the owner of a certificate chain, or the anonymous user
+     */
+    record Ports(
+            SessionPort sessions,
+            TicketPort tickets,
+            PeerPort members,
+            PeerPort gateways,
+            Function<X509Certificate[], User> owners) {}
 
-NodeAdmission(Ports ports, String scheme, ServerTls tls) {
-this.ports = ports; this.scheme = scheme; this.tls = tls;
-for (Purpose purpose : Purpose.values()) { passes.put(purpose, UUID.randomUUID().toString()); }
-}
+    NodeAdmission(Ports ports, String scheme, ServerTls tls) {
+        this.ports = ports;
+        this.scheme = scheme;
+        this.tls = tls;
+        for (Purpose purpose : Purpose.values()) {
+            passes.put(purpose, UUID.randomUUID().toString());
+        }
+    }
 
-/** Issues the ticket of a peer that an endpoint has admitted. */
-String ticket(Purpose purpose, User user) { return user.isAnonymous() || purpose == Purpose.MEMBER ? pass(purpose) : ports.tickets().issue(user); }
+    /** Issues the ticket of a peer that an endpoint has admitted. */
+    String ticket(Purpose purpose, User user) {
+        return user.isAnonymous() || purpose == Purpose.MEMBER
+                ? pass(purpose)
+                : ports.tickets().issue(user);
+    }
 
-private String pass(Purpose purpose) { return Objects.requireNonNull(passes.get(purpose)); }
+    private String pass(Purpose purpose) {
+        return Objects.requireNonNull(passes.get(purpose));
+    }
 
-void pause(boolean isPaused) { paused = isPaused; }
+    void pause(boolean isPaused) {
+        paused = isPaused;
+    }
 
-@Override public SSLEngine engine() throws SSLException { return tls.engine(); }
+    @Override
+    public SSLEngine engine() throws SSLException {
+        return tls.engine();
+    }
 
-@Override public Service admit(Preface preface, LoopSocket socket) {
-if (paused) { throw MpregException.of(ErrorCode.UNAVAILABLE, "the server takes no more requests"); }
-User user = identify(preface, socket);
-return switch (preface.purpose()) {
-case CLIENT -> client(user, socket);
-case MEMBER -> peer(ports.members(), user, socket);
-case GATEWAY -> peer(ports.gateways(), user, socket);
-};
-}
+    @Override
+    public Service admit(Preface preface, LoopSocket socket) {
+        if (paused) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the server takes no more requests");
+        }
+        User user = identify(preface, socket);
+        return switch (preface.purpose()) {
+            case CLIENT -> client(user, socket);
+            case MEMBER -> peer(ports.members(), user, socket);
+            case GATEWAY -> peer(ports.gateways(), user, socket);
+        };
+    }
 
-private User identify(Preface preface, LoopSocket socket) {
-if (MessageDigest.isEqual(preface.ticket().getBytes(StandardCharsets.UTF_8), pass(preface.purpose()).getBytes(StandardCharsets.UTF_8))) { return User.ANONYMOUS; }
-if (preface.purpose() == Purpose.CLIENT && preface.ticket().isEmpty()) {
-return socket.certificates().filter(chain -> ports.sessions().settings().certificates()).map(ports.owners()).orElse(User.ANONYMOUS);
-}
-User user = ports.tickets().redeem(preface.ticket())
-.filter(holder -> preface.purpose() == Purpose.CLIENT || (preface.purpose() == Purpose.GATEWAY && !holder.isAnonymous()))
-.orElseThrow(() -> refusal(socket, User.ANONYMOUS, "the ticket is unknown, used or expired"));
-if (user.expiry().isPresent() && !user.expiry().get().isAfter(ports.sessions().now())) { throw refusal(socket, user, "the token expired at " + user.expiry().get()); }
-return user;
-}
+    private User identify(Preface preface, LoopSocket socket) {
+        if (MessageDigest.isEqual(
+                preface.ticket().getBytes(StandardCharsets.UTF_8),
+                pass(preface.purpose()).getBytes(StandardCharsets.UTF_8))) {
+            return User.ANONYMOUS;
+        }
+        if (preface.purpose() == Purpose.CLIENT && preface.ticket().isEmpty()) {
+            return socket.certificates()
+                    .filter(chain -> ports.sessions().settings().certificates())
+                    .map(ports.owners())
+                    .orElse(User.ANONYMOUS);
+        }
+        User user =
+                ports.tickets()
+                        .redeem(preface.ticket())
+                        .filter(
+                                holder ->
+                                        preface.purpose() == Purpose.CLIENT
+                                                || (preface.purpose() == Purpose.GATEWAY
+                                                        && !holder.isAnonymous()))
+                        .orElseThrow(
+                                () ->
+                                        refusal(
+                                                socket,
+                                                User.ANONYMOUS,
+                                                "the ticket is unknown, used or expired"));
+        if (user.expiry().isPresent() && !user.expiry().get().isAfter(ports.sessions().now())) {
+            throw refusal(socket, user, "the token expired at " + user.expiry().get());
+        }
+        return user;
+    }
 
-private Service client(User user, LoopSocket socket) {
-SocketSettings settings = ports.sessions().settings();
-if (settings.secured() && user.isAnonymous()) { throw refusal(socket, user, whyAnonymous(socket, settings)); }
-if (user.isOnlyGateway()) { throw refusal(socket, user, "the role " + User.FEDERATION_ROLE + " is valid only for links"); }
-Peer peer = new Peer(scheme, socket.address(), "mpreg.v1.bin", user);
-return new Service(settings.maxFrame(), channel -> ports.sessions().open(peer, channel));
-}
+    private Service client(User user, LoopSocket socket) {
+        SocketSettings settings = ports.sessions().settings();
+        if (settings.secured() && user.isAnonymous()) {
+            throw refusal(socket, user, whyAnonymous(socket, settings));
+        }
+        if (user.isOnlyGateway()) {
+            throw refusal(
+                    socket, user, "the role " + User.FEDERATION_ROLE + " is valid only for links");
+        }
+        Peer peer = new Peer(scheme, socket.address(), "mpreg.v1.bin", user);
+        return new Service(settings.maxFrame(), channel -> ports.sessions().open(peer, channel));
+    }
 
-private static String whyAnonymous(LoopSocket socket, SocketSettings settings) {
-if (socket.certificates().isEmpty()) { return "the node is secured; show a trusted client certificate, or log in at wss://HOST:PORT/mpreg/ws?" + TcpOffer.QUERY; }
-return settings.certificates() ? "the client certificate belongs to no user" : "client certificates need mpreg.transport.certificates on the node";
-}
+    private static String whyAnonymous(LoopSocket socket, SocketSettings settings) {
+        if (socket.certificates().isEmpty()) {
+            return "the node is secured; show a trusted client certificate, or log in at wss://HOST:PORT/mpreg/ws?"
+                    + TcpOffer.QUERY;
+        }
+        return settings.certificates()
+                ? "the client certificate belongs to no user"
+                : "client certificates need mpreg.transport.certificates on the node";
+    }
 
-private static Service peer(PeerPort port, User user, LoopSocket socket) { return new Service(port.maxFrame(), channel -> port.accept(socket.host(), user, channel)); }
+    private static Service peer(PeerPort port, User user, LoopSocket socket) {
+        return new Service(port.maxFrame(), channel -> port.accept(socket.host(), user, channel));
+    }
 
-private MpregException refusal(LoopSocket socket, User user, String cause) {
-ports.sessions().refused(socket.address(), user, cause);
-return MpregException.of(ErrorCode.NOT_AUTHENTICATED, cause);
-}
+    private MpregException refusal(LoopSocket socket, User user, String cause) {
+        ports.sessions().refused(socket.address(), user, cause);
+        return MpregException.of(ErrorCode.NOT_AUTHENTICATED, cause);
+    }
 
-@Override public void refused(LoopSocket socket, String cause) { ports.sessions().refused(socket.address(), User.ANONYMOUS, cause); }
+    @Override
+    public void refused(LoopSocket socket, String cause) {
+        ports.sessions().refused(socket.address(), User.ANONYMOUS, cause);
+    }
 }

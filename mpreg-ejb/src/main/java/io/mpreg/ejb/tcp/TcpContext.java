@@ -1,11 +1,19 @@
 package io.mpreg.ejb.tcp;
 
-import java.time.Duration;
-import java.util.concurrent.Executor;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.tcp.BufferPool;
-/** The services that the connections of a listener share.
-*
-* @param blocking runs the work that must not stall a selector thread
-*/
-record TcpContext(TcpSettings settings, Duration sendTimeout, Timers timers, Executor blocking, BufferPool buffers, TcpCounters counters) {}
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/**
+ * The services that the connections of a listener share.
+ *
+ * @param blocking runs the work that must not stall a selector thread
+ */
+record TcpContext(
+        TcpSettings settings,
+        Duration sendTimeout,
+        Timers timers,
+        Executor blocking,
+        BufferPool buffers,
+        TcpCounters counters) {}

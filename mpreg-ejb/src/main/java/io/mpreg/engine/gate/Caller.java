@@ -2,6 +2,7 @@ package io.mpreg.engine.gate;
 
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -68,5 +69,17 @@ public record Caller(String application, String principal, Set<String> roles, Or
     /** An application in the same process. */
     public static Caller local(String application) {
         return new Caller(application, "", Set.of(), Origin.LOCAL);
+    }
+
+    /**
+     * Returns the address in the {@link #application} of a connection, with its transport unless
+     * that is a WebSocket; empty for other callers.
+     */
+    public static Optional<String> addressIn(String application) {
+        if (application.startsWith("ws ")) {
+            return Optional.of(application.substring("ws ".length()));
+        }
+        return Optional.of(application)
+                .filter(name -> name.startsWith("tcp ") || name.startsWith("tls "));
     }
 }

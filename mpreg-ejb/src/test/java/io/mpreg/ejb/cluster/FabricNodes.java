@@ -108,7 +108,8 @@ final class FabricNodes implements AutoCloseable {
                             new Fabric(
                                     read.fabric(),
                                     read.node().identity(),
-                                    read.socket().secured(), read.tcp().isOn(),
+                                    read.socket().secured(),
+                                    read.tcp().isOn(),
                                     platform.platform().with(clock),
                                     new Dialler(),
                                     name -> dataSource));

@@ -3,6 +3,7 @@ package io.mpreg.ejb.cluster;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.tcp.TcpOffer;
 import io.mpreg.wire.ws.AcceptKey;
 import io.mpreg.wire.ws.FrameHead;
 import io.mpreg.wire.ws.Opcode;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A minimal WebSocket server in the place of the container. */
 public final class LoopbackEndpoint implements AutoCloseable {
@@ -29,6 +31,7 @@ public final class LoopbackEndpoint implements AutoCloseable {
     private volatile Function<Channel, FrameReceiver> acceptor;
     private volatile int frames;
     private volatile String lastRequest = "";
+    private volatile Supplier<TcpOffer> offers;
     final AtomicInteger calls = new AtomicInteger();
 
     public LoopbackEndpoint(javax.net.ServerSocketFactory factory) throws IOException {
@@ -76,6 +79,11 @@ public final class LoopbackEndpoint implements AutoCloseable {
         acceptor = to;
     }
 
+    /** Answers the handshakes that ask for TCP. */
+    public void offer(Supplier<TcpOffer> from) {
+        offers = from;
+    }
+
     public String lastRequest() {
         return lastRequest;
     }
@@ -112,6 +120,16 @@ public final class LoopbackEndpoint implements AutoCloseable {
                 head.append((char) in.readByte());
             }
             lastRequest = head.toString();
+            if (offers != null && lastRequest.contains(TcpOffer.QUERY)) {
+                socket.getOutputStream()
+                        .write(
+                                ("HTTP/1.1 204 No Content\r\nmpreg-tcp: "
+                                                + offers.get().encode()
+                                                + "\r\n\r\n")
+                                        .getBytes(StandardCharsets.US_ASCII));
+                drop(socket);
+                return;
+            }
             Function<Channel, FrameReceiver> to = acceptor;
             String key = head.toString().replaceFirst("(?s).*Key: (\\S+).*", "$1");
             String response =

@@ -109,7 +109,8 @@ class FederationSocketsTest {
                         NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)))
                                 .dialling(),
                         new LinkBreakers(dials, new Dialler()),
-                        true, true,
+                        true,
+                        true,
                         new Platform(time, time, Runnable::run, Thread::new));
         endpoint = new LoopbackEndpoint(ServerSocketFactory.getDefault());
     }

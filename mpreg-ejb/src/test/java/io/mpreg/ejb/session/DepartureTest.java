@@ -51,6 +51,15 @@ class DepartureTest {
     }
 
     @Test
+    void aStopThatTheServerHasNotAnnouncedHandsOverOnceWithoutAWorker() {
+        try (Departure departure = departure(task -> steps.add("worker"))) {
+            departure.finish();
+            departure.finish();
+        }
+        assertThat(steps).containsExactly("leave");
+    }
+
+    @Test
     void aPausedServerKeepsItsConnectionsUntilTheHandOverOrItsTimeEnds() {
         List<Runnable> tasks = new ArrayList<>();
         try (Departure departure = departure(tasks::add)) {

@@ -1,30 +1,38 @@
 package io.mpreg.web.security;
 
-import io.mpreg.ejb.session.User;
-import jakarta.servlet.ServletContextListener;
-import java.util.function.Function;
-import java.security.cert.X509Certificate;
-import java.util.Objects;
-import jakarta.servlet.ServletContextEvent;
-import jakarta.inject.Inject;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.tcp.TcpTransport;
+import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.ejb.session.CallerRoles;
+import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.ejb.session.User;
+import io.mpreg.ejb.tcp.TcpTransport;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ContextService;
-import io.mpreg.api.cdi.security.ServerSecurity;
+import jakarta.inject.Inject;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-/** The TCP transport's access to the container's users. It lives in the web module because that module's security domain decides for the WebSocket too. */
+
+/**
+ * The TCP transport's access to the container's users. It lives in the web module because that
+ * module's security domain decides for the WebSocket too.
+ */
 public class CertificateOwners implements ServletContextListener {
 
-@Inject private @Nullable TcpTransport tcp;
-@Inject private @Nullable SessionPort port;
-@Inject private @Nullable CallerRoles roles;
-@Resource private @Nullable ContextService contexts;
+    @Inject private @Nullable TcpTransport tcp;
+    @Inject private @Nullable SessionPort port;
+    @Inject private @Nullable CallerRoles roles;
+    @Resource private @Nullable ContextService contexts;
 
-@Override public void contextInitialized(ServletContextEvent event) {
-ContainerUsers users = new ContainerUsers(Objects.requireNonNull(port), ServerSecurity.find());
-Function<X509Certificate[], User> owners = chain -> users.owner(chain, Objects.requireNonNull(roles)::has);
-Objects.requireNonNull(tcp).identifyBy(Objects.requireNonNull(contexts).contextualFunction(owners));
-}
+    @Override
+    public void contextInitialized(ServletContextEvent event) {
+        ContainerUsers users =
+                new ContainerUsers(Objects.requireNonNull(port), ServerSecurity.find());
+        Function<X509Certificate[], User> owners =
+                chain -> users.owner(chain, Objects.requireNonNull(roles)::has);
+        Objects.requireNonNull(tcp)
+                .identifyBy(Objects.requireNonNull(contexts).contextualFunction(owners));
+    }
 }

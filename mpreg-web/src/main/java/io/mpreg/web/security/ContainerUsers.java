@@ -1,8 +1,7 @@
 package io.mpreg.web.security;
 
-import io.mpreg.api.spi.Identity;
-import java.util.function.Predicate;
 import io.mpreg.api.cdi.security.ServerSecurity;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.User;
 import jakarta.servlet.http.HttpServletRequest;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Asks the container for the user of a request, with the node's roles and those of applications.
@@ -44,30 +44,50 @@ final class ContainerUsers {
         if (principal == null) {
             return User.ANONYMOUS;
         }
-        return new User(principal.getName(), roles(server.groupsOfRequest(), request::isUserInRole), TokenExpiry.of(principal).or(() -> expiry)); }
+        return new User(
+                principal.getName(),
+                roles(server.groupsOfRequest(), request::isUserInRole),
+                TokenExpiry.of(principal).or(() -> expiry));
+    }
 
-/** Returns the owner of a certificate chain that has come without a request, or the anonymous user.
-*
-* @param isCallerInRole the container's role check for the thread's user
-*/
-User owner(X509Certificate[] chain, Predicate<String> isCallerInRole) {
-try {
-Optional<ServerSecurity.Login> login = server.loginByCertificate(chain);
-if (login.isPresent()) { return (User) Objects.requireNonNull(login.get().call(() -> user(server.caller(), isCallerInRole))); }
-return server.ownerOf(chain).map(owner -> user(owner, owner.roles()::contains)).orElse(User.ANONYMOUS);
-} catch (Exception e) { LOG.log(Level.WARNING, "the container cannot log in the owner of a certificate", e); return User.ANONYMOUS; }
-}
+    /**
+     * Returns the owner of a certificate chain that has come without a request, or the anonymous
+     * user.
+     *
+     * @param isCallerInRole the container's role check for the thread's user
+     */
+    User owner(X509Certificate[] chain, Predicate<String> isCallerInRole) {
+        try {
+            Optional<ServerSecurity.Login> login = server.loginByCertificate(chain);
+            if (login.isPresent()) {
+                return (User)
+                        Objects.requireNonNull(
+                                login.get().call(() -> user(server.caller(), isCallerInRole)));
+            }
+            return server.ownerOf(chain)
+                    .map(owner -> user(owner, owner.roles()::contains))
+                    .orElse(User.ANONYMOUS);
+        } catch (Exception e) {
+            LOG.log(Level.WARNING, "the container cannot log in the owner of a certificate", e);
+            return User.ANONYMOUS;
+        }
+    }
 
-private User user(Identity identity, Predicate<String> isInRole) { return new User(identity.user(), roles(identity.roles(), isInRole)); }
+    private User user(Identity identity, Predicate<String> isInRole) {
+        return new User(identity.user(), roles(identity.roles(), isInRole));
+    }
 
-private Set<String> roles(Set<String> groups, Predicate<String> isInRole) {
-Set<String> roles = applicationRoles(groups, isInRole);
-User.NODE_ROLES.stream().filter(isInRole).forEach(roles::add);
-if (isInRole.test(User.FEDERATION_ROLE)) { roles.add(User.FEDERATION_ROLE); }
-return roles;
-}
+    private Set<String> roles(Set<String> groups, Predicate<String> isInRole) {
+        Set<String> roles = applicationRoles(groups, isInRole);
+        User.NODE_ROLES.stream().filter(isInRole).forEach(roles::add);
+        if (isInRole.test(User.FEDERATION_ROLE)) {
+            roles.add(User.FEDERATION_ROLE);
+        }
+        return roles;
+    }
 
-private Set<String> applicationRoles(Set<String> groups, Predicate<String> isInRole) { Set<String> roles = new HashSet<>(groups);
+    private Set<String> applicationRoles(Set<String> groups, Predicate<String> isInRole) {
+        Set<String> roles = new HashSet<>(groups);
         // The deployment may bind the node's roles to other groups than those of the same name.
         User.NODE_ROLES.forEach(roles::remove);
         roles.remove(User.FEDERATION_ROLE);

@@ -22,7 +22,10 @@ public record ChannelOptions(
 
     /** Returns the close reason for a peer that sends the other type of message. */
     String wrongTypeReason() {
-        return FrameDecoder.wrongTypeReason(subprotocol, opcode());}
+        return FrameDecoder.wrongTypeReason(subprotocol, opcode());
+    }
 
-FrameDecoder decoder(FrameDecoder.Sink sink) { return new FrameDecoder(sink, FrameHeadDecoder.ofClient(), subprotocol, opcode(), maxFrame); }
+    FrameDecoder decoder(FrameDecoder.Sink sink) {
+        return new FrameDecoder(sink, FrameHeadDecoder.ofClient(), subprotocol, opcode(), maxFrame);
+    }
 }

@@ -1,11 +1,11 @@
 package io.mpreg.web.socket;
 
-import io.mpreg.wire.ws.FrameDecoder;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
 import io.mpreg.wire.ws.CloseCode;
 import io.mpreg.wire.ws.CloseFrame;
+import io.mpreg.wire.ws.FrameDecoder;
 import io.mpreg.wire.ws.Opcode;
 import io.mpreg.wire.ws.ProtocolViolation;
 import jakarta.servlet.ReadListener;

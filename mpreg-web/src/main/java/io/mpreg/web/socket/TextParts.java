@@ -1,7 +1,7 @@
 package io.mpreg.web.socket;
 
-import io.mpreg.wire.ws.FrameDecoder;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.ws.FrameDecoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 

@@ -59,7 +59,7 @@ public final class ClusterSpecs {
                             ports.get(i),
                             folder,
                             folder.resolve("data"),
-                            shared,
+                            NodeSpec.withTcpOffset(shared, i),
                             applications));
         }
         return specs;

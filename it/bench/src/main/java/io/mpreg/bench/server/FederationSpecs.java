@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +44,7 @@ public final class FederationSpecs {
         List<NodeSpec> previous = List.of();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            Map<String, String> own = new HashMap<>(settings);
+            Map<String, String> own = NodeSpec.withTcpOffset(settings, all.size());
             own.entrySet().removeIf(setting -> isAbout(name, setting.getKey(), setting.getValue()));
             if (i > 0) {
                 own.putIfAbsent(

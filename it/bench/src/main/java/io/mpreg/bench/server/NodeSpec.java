@@ -1,9 +1,14 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.wire.tcp.TcpOffer;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A server to be started.
@@ -27,6 +32,12 @@ public record NodeSpec(
         Map<String, String> settings,
         Set<Application> applications) {
 
+    public static final String TCP = "mpreg.transport.tcp";
+
+    /** An address of the TCP transport: host and port. */
+    private static final Pattern TCP_ADDRESS =
+            Pattern.compile("\\s*(?:\\w+://)?(?:(.*):)?\\s*([1-9]\\d{0,4})/?\\s*");
+
     static final String SECURED = "mpreg.transport.secured";
 
     public NodeSpec {
@@ -42,6 +53,43 @@ public record NodeSpec(
     /** Returns the URL for clients. */
     public String webSocket() {
         return "ws://127.0.0.1:" + port + "/mpreg/ws";
+    }
+
+    /** Returns the URL that leads clients to the TCP transport, if the node has it. */
+    public Optional<String> tcp() {
+        String address = settings.getOrDefault(TCP, "");
+        if (!address.matches(".*\\d.*")) {
+            return Optional.empty();
+        }
+        Matcher parts = TCP_ADDRESS.matcher(address);
+        if (!parts.matches() || isSecured()) {
+            return Optional.of(webSocket() + "?" + TcpOffer.QUERY);
+        }
+        String host =
+                Objects.requireNonNullElse(parts.group(1), "")
+                        .strip()
+                        .replaceFirst("^(|\\*|0\\.0\\.0\\.0)$", "127.0.0.1");
+        return Optional.of(
+                (settings.containsKey(TCP + "-tls") ? "tls://" : "tcp://")
+                        + host
+                        + ":"
+                        + parts.group(2));
+    }
+
+    /**
+     * Returns the settings with their TCP port raised, so that each node on this machine has its
+     * own.
+     */
+    static Map<String, String> withTcpOffset(Map<String, String> settings, int offset) {
+        Map<String, String> own = new TreeMap<>(settings);
+        Matcher parts = TCP_ADDRESS.matcher(settings.getOrDefault(TCP, ""));
+        if (parts.matches()) {
+            own.put(
+                    TCP,
+                    parts.group().substring(0, parts.start(2))
+                            + (Integer.parseInt(parts.group(2)) + offset));
+        }
+        return own;
     }
 
     /** Whether an application is deployed on it. */

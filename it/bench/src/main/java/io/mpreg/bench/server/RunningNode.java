@@ -22,6 +22,7 @@ public record RunningNode(NodeSpec spec, long pid) {
         line.put("cluster", spec.cluster());
         line.put("http", spec.http());
         line.put("ws", spec.webSocket());
+        spec.tcp().ifPresent(url -> line.put("tcp", url));
         line.put("pid", pid);
         line.put("on", spec.product().label());
         if (spec.isSecured()) {

@@ -136,7 +136,7 @@ public final class Connector implements AutoCloseable {
                 new TreeMap<>(
                         Contexts.isName(target)
                                 ? contexts.get(target)
-                                : Map.of("url", NodeAddress.parse(target).root()));
+                                : Map.of("url", NodeAddress.parse(target).url()));
         if (user != null || tokenFile != null) {
             options.keySet().removeAll(Set.of("user", "password-file", "token-file"));
         }

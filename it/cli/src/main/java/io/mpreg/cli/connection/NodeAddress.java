@@ -1,12 +1,17 @@
 package io.mpreg.cli.connection;
 
 import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.wire.tcp.TcpOffer;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 
-/** The root of a node's web application, such as {@code http://host:9080/mpreg}. */
-record NodeAddress(String root) {
+/**
+ * The root of a node's web application, such as {@code http://host:9080/mpreg}.
+ *
+ * @param query the request for the TCP transport, or nothing
+ */
+record NodeAddress(String root, String query) {
     /** Parses a host and port, or any URL of the node: its console, REST interface or WebSocket. */
     static NodeAddress parse(String text) {
         try {
@@ -18,12 +23,19 @@ record NodeAddress(String root) {
             if (url.getUserInfo() != null) {
                 throw CommandFailure.wrongUse("the URL must not hold credentials; use --user");
             }
+            if (scheme.matches("tcp|tls")) {
+                throw CommandFailure.wrongUse(
+                        "the commands need the node's HTTP port; for messages over TCP, give it as 'http://HOST:9080?"
+                                + TcpOffer.QUERY
+                                + "'");
+            }
             if (url.getHost() == null || !scheme.matches("https?")) {
                 throw invalid(text);
             }
             String path = url.getRawPath().replaceFirst("(/ws|/api/v1|/index\\.html)?/*$", "");
             return new NodeAddress(
-                    scheme + "://" + url.getRawAuthority() + (path.isEmpty() ? "/mpreg" : path));
+                    scheme + "://" + url.getRawAuthority() + (path.isEmpty() ? "/mpreg" : path),
+                    TcpOffer.isAskedBy(url.getRawQuery()) ? "?" + TcpOffer.QUERY : "");
         } catch (URISyntaxException e) {
             throw invalid(text);
         }
@@ -34,6 +46,11 @@ record NodeAddress(String root) {
     }
 
     String webSocket() {
-        return root.replaceFirst("^http", "ws") + "/ws";
+        return root.replaceFirst("^http", "ws") + "/ws" + query;
+    }
+
+    /** Returns the form that a context stores. */
+    String url() {
+        return root + query;
     }
 }

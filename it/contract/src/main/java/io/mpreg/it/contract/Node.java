@@ -37,6 +37,11 @@ public final class Node {
         return "wss://127.0.0.1:" + Integer.getInteger("mpreg.test.https-port") + "/mpreg/ws";
     }
 
+    /** Returns the address of the TCP transport in the deployments that have it. */
+    public static String tcpAddress() {
+        return "127.0.0.1:" + (Integer.getInteger("mpreg.test.port") + 7);
+    }
+
     /** Returns the body of a response, which must have status 200. */
     public static String get(String path) throws IOException, InterruptedException {
         HttpRequest request =

@@ -31,9 +31,8 @@ public abstract class TrafficContract {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int MESSAGES = 3_000;
 
-    private static RemoteMpregClient connect() {
-        return MpregClients.connect(
-                RemoteOptions.to(Node.webSocket()).timeout(LIMIT).patience(LIMIT));
+    private static RemoteMpregClient connect(String url) {
+        return MpregClients.connect(RemoteOptions.to(url).timeout(LIMIT).patience(LIMIT));
     }
 
     private static Payload payload(int seed) {
@@ -45,13 +44,17 @@ public abstract class TrafficContract {
 
     @Test
     void carryDurableMessagesInOrder() throws Exception {
+        assertDurableMessagesArrive(Node.webSocket(), "traffic");
+    }
+
+    static void assertDurableMessagesArrive(String url, String queue) throws Exception {
         BlockingQueue<Payload> got = new ArrayBlockingQueue<>(MESSAGES);
-        try (RemoteMpregClient sender = connect();
-                RemoteMpregClient receiver = connect()) {
-            sender.queues().create(QueueSpec.named("traffic"));
+        try (RemoteMpregClient sender = connect(url);
+                RemoteMpregClient receiver = connect(url)) {
+            sender.queues().create(QueueSpec.named(queue));
             receiver.queues()
                     .<Payload>consume(
-                            ConsumerSpec.of("traffic").prefetch(200),
+                            ConsumerSpec.of(queue).prefetch(200),
                             Payload.class,
                             delivery -> {
                                 got.add(delivery.payload());
@@ -60,7 +63,7 @@ public abstract class TrafficContract {
             List<CompletableFuture<SendReceipt>> receipts = new ArrayList<>();
             for (int i = 0; i < MESSAGES; i++) {
                 CompletionStage<SendReceipt> sent =
-                        sender.queues().sendAsync("traffic", QueueMessage.of(payload(i)));
+                        sender.queues().sendAsync(queue, QueueMessage.of(payload(i)));
                 receipts.add(sent.toCompletableFuture());
             }
             CompletableFuture.allOf(receipts.toArray(CompletableFuture<?>[]::new))
@@ -75,8 +78,8 @@ public abstract class TrafficContract {
 
     @Test
     void carryCallsAsWell() {
-        try (RemoteMpregClient caller = connect();
-                RemoteMpregClient provider = connect()) {
+        try (RemoteMpregClient caller = connect(Node.webSocket());
+                RemoteMpregClient provider = connect(Node.webSocket())) {
             provider.rpc().register(FunctionSpec.named("traffic.echo"), call -> call.args().get(0));
             for (int i = 0; i < 100; i++) {
                 assertThat(caller.rpc().call("traffic.echo", i).as(Integer.class)).isEqualTo(i);

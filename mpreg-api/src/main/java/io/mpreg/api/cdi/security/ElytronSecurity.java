@@ -1,10 +1,10 @@
 package io.mpreg.api.cdi.security;
 
-import java.security.cert.X509Certificate;
 import io.mpreg.api.spi.Identity;
 import java.lang.reflect.Method;
 import java.security.Principal;
 import java.security.PrivilegedAction;
+import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -13,9 +13,11 @@ import java.util.Set;
 final class ElytronSecurity implements ServerSecurity {
     private static final String REQUEST = "servlet.handlers.ServletRequestContext";
     private static final String DOMAIN = "auth.server.SecurityDomain";
-    private static final String LOGIN = "auth.server.ServerAuthenticationContext"; private static final String IDENTITY = "auth.server.SecurityIdentity";
+    private static final String LOGIN = "auth.server.ServerAuthenticationContext";
+    private static final String IDENTITY = "auth.server.SecurityIdentity";
 
-    private final VendorApi api; private final Method currentDomain;
+    private final VendorApi api;
+    private final Method currentDomain;
     private final Method currentIdentity;
     private final Method adHocIdentity;
     private final Method isAnonymous;
@@ -27,7 +29,8 @@ final class ElytronSecurity implements ServerSecurity {
     private final Method runAs;
 
     private ElytronSecurity(VendorApi api) throws ReflectiveOperationException {
-        this.api = api; currentDomain = api.method(DOMAIN, "getCurrent");
+        this.api = api;
+        currentDomain = api.method(DOMAIN, "getCurrent");
         currentIdentity = api.method(DOMAIN, "getCurrentSecurityIdentity");
         adHocIdentity = api.method(DOMAIN, "createAdHocIdentity", String.class);
         isAnonymous = api.method(IDENTITY, "isAnonymous");
@@ -94,25 +97,40 @@ final class ElytronSecurity implements ServerSecurity {
             return Identity.NONE;
         }
 
-        return described(identity); }
+        return described(identity);
+    }
 
-/* These are the steps of Elytron's CLIENT_CERT mechanism when it relies on the trust manager. */
-@Override public Optional<Identity> ownerOf(X509Certificate[] chain) {
-Object domain = VendorApi.call(currentDomain, null);
-if (domain == null) { return Optional.empty(); }
-try (AutoCloseable login = (AutoCloseable) api.method(DOMAIN, "createNewAuthenticationContext").invoke(domain)) {
-Object evidence = api.type("evidence.X509PeerCertificateChainEvidence").getConstructor(X509Certificate[].class).newInstance((Object) chain);
-api.method(LOGIN, "setDecodedEvidencePrincipal", api.type("evidence.Evidence")).invoke(login, evidence);
-Object owner = api.method("evidence.Evidence", "getDecodedPrincipal").invoke(evidence);
-api.method(LOGIN, "setAuthenticationPrincipal", Principal.class).invoke(login, owner);
-return (Boolean) api.method(LOGIN, "authorize").invoke(login) ? Optional.of(described(api.method(LOGIN, "getAuthorizedIdentity").invoke(login))) : Optional.empty();
-} catch (Exception e) {
-System.getLogger(ElytronSecurity.class.getName()).log(System.Logger.Level.DEBUG, "a certificate maps to no user", e);
-return Optional.empty();
-}
-}
+    /* These are the steps of Elytron's CLIENT_CERT mechanism when it relies on the trust manager. */
+    @Override
+    public Optional<Identity> ownerOf(X509Certificate[] chain) {
+        Object domain = VendorApi.call(currentDomain, null);
+        if (domain == null) {
+            return Optional.empty();
+        }
+        try (AutoCloseable login =
+                (AutoCloseable)
+                        api.method(DOMAIN, "createNewAuthenticationContext").invoke(domain)) {
+            Object evidence =
+                    api.type("evidence.X509PeerCertificateChainEvidence")
+                            .getConstructor(X509Certificate[].class)
+                            .newInstance((Object) chain);
+            api.method(LOGIN, "setDecodedEvidencePrincipal", api.type("evidence.Evidence"))
+                    .invoke(login, evidence);
+            Object owner = api.method("evidence.Evidence", "getDecodedPrincipal").invoke(evidence);
+            api.method(LOGIN, "setAuthenticationPrincipal", Principal.class).invoke(login, owner);
+            return (Boolean) api.method(LOGIN, "authorize").invoke(login)
+                    ? Optional.of(
+                            described(api.method(LOGIN, "getAuthorizedIdentity").invoke(login)))
+                    : Optional.empty();
+        } catch (Exception e) {
+            System.getLogger(ElytronSecurity.class.getName())
+                    .log(System.Logger.Level.DEBUG, "a certificate maps to no user", e);
+            return Optional.empty();
+        }
+    }
 
-private Identity described(Object identity) { return new Identity(
+    private Identity described(Object identity) {
+        return new Identity(
                 ((Principal) VendorApi.get(principal, identity)).getName(),
                 names(VendorApi.get(roles, identity)));
     }

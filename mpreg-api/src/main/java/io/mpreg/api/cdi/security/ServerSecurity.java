@@ -53,10 +53,16 @@ public interface ServerSecurity {
         return Optional.empty();
     }
 
-    /** Returns the owner of a verified certificate chain with the roles of the application's security domain. Returns empty for an unknown user, and on servers that have {@link #loginByCertificate}. */
-default Optional<Identity> ownerOf(X509Certificate[] chain) { return Optional.empty(); }
+    /**
+     * Returns the owner of a verified certificate chain with the roles of the application's
+     * security domain. Returns empty for an unknown user, and on servers that have {@link
+     * #loginByCertificate}.
+     */
+    default Optional<Identity> ownerOf(X509Certificate[] chain) {
+        return Optional.empty();
+    }
 
-/** A user as the server knows it. */
+    /** A user as the server knows it. */
     @FunctionalInterface
     interface Login {
         /** Runs an action with this user as the caller. */

@@ -1,10 +1,9 @@
 package io.mpreg.ejb.cluster.mesh;
 
-import java.util.Optional;
-import io.mpreg.wire.tcp.Purpose;
 import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.wire.tcp.Purpose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +76,10 @@ final class DialledLink {
         IOException failure = new IOException("the node is stopping");
         for (InetAddress address : seed.resolve()) {
             closeSocket();
-            ReadingSocket made = new ReadingSocket(Optional.empty(), context.tcp() ? Optional.of(Purpose.MEMBER) : Optional.empty());
+            ReadingSocket made =
+                    new ReadingSocket(
+                            Optional.empty(),
+                            context.tcp() ? Optional.of(Purpose.MEMBER) : Optional.empty());
             socket = made;
             if (closed) {
                 break;
@@ -98,9 +101,11 @@ final class DialledLink {
     }
 
     /** Returns the warning about an offered TCP port that the link does not use. */
-Optional<String> detour() { return peer == null ? Optional.empty() : Objects.requireNonNull(socket).detour(); }
+    Optional<String> detour() {
+        return peer == null ? Optional.empty() : Objects.requireNonNull(socket).detour();
+    }
 
-/** Reads until the link ends; returns at once after a mere introduction. */
+    /** Reads until the link ends; returns at once after a mere introduction. */
     void read() throws IOException {
         if (peer != null) {
             Objects.requireNonNull(socket).readToEnd();

@@ -17,7 +17,8 @@ public record MeshContext(
         PeerIdentity self,
         MemberCredentials credentials,
         Duration failureTimeout,
-        boolean tcp, DialPolicy policy,
+        boolean tcp,
+        DialPolicy policy,
         Platform platform,
         Executor threads,
         MeshCounters counters) {

@@ -111,7 +111,13 @@ final class MeshDialler {
             answered = true;
             book.answered(seed, member);
             log.solved(seed.toString(), seed + " answers now, as node " + member.node());
-            link.detour().ifPresent(text -> log.warn("TCP " + seed, "the link to " + seed + " " + LogText.of(text))); link.read();
+            link.detour()
+                    .ifPresent(
+                            text ->
+                                    log.warn(
+                                            "TCP " + seed,
+                                            "the link to " + seed + " " + LogText.of(text)));
+            link.read();
         } catch (PeerRefusedException e) {
             context.counters().refused.increment();
             log.refusal(seed.toString(), e);
@@ -134,7 +140,9 @@ final class MeshDialler {
     private void failed(Seed seed, Exception failure) {
         context.counters().failedDials.increment();
         String reason;
-        if (failure instanceof MpregException refused && (refused.code() != ErrorCode.UNAVAILABLE || refused.details().containsKey("status"))) {
+        if (failure instanceof MpregException refused
+                && (refused.code() != ErrorCode.UNAVAILABLE
+                        || refused.details().containsKey("status"))) {
             reason =
                     "HTTP "
                             + refused.details().getOrDefault("status", 401)

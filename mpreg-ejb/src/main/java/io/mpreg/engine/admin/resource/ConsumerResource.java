@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The consumers of a queue. Addresses and users of others need {@code monitor.others}. */
 final class ConsumerResource {
-    private static final String SOCKET = "ws ";
+
     private static final Paging CONSUMERS =
             Paging.by("consumer", "consumer").searching("group", "application", "address", "user");
 
@@ -34,7 +34,7 @@ final class ConsumerResource {
     /** Finds the {@code name} of those clients that are connections. */
     static Map<String, Row> connections(Handlers handlers, Inquiry in, Stream<String> clients) {
         List<String> remote =
-                clients.filter(client -> client.startsWith(SOCKET)).distinct().toList();
+                clients.filter(client -> Caller.addressIn(client).isPresent()).distinct().toList();
         Inquiry question = in.about(new Row().with("clients", remote));
         List<Row> found = remote.isEmpty() ? List.of() : ownConnections(question).rows("items");
         if (found.size() < remote.size()) {
@@ -48,7 +48,9 @@ final class ConsumerResource {
 
     /** Returns the name of an application, or the name that a connection has given itself. */
     static String application(String client, Map<String, Row> connections) {
-        return client.startsWith(SOCKET) ? Row.of(connections.get(client)).text("name") : client;
+        return Caller.addressIn(client).isPresent()
+                ? Row.of(connections.get(client)).text("name")
+                : client;
     }
 
     private static Row ownConnections(Inquiry in) {
@@ -97,11 +99,7 @@ final class ConsumerResource {
                 .with("group", gauges.group())
                 .with("node", consumer.otherNode().orElse(in.nodeId()))
                 .with("application", caller.application())
-                .with(
-                        "address",
-                        shown && caller.application().startsWith(SOCKET)
-                                ? caller.application().substring(SOCKET.length())
-                                : "")
+                .with("address", shown ? Caller.addressIn(caller.application()).orElse("") : "")
                 .with("user", shown ? caller.principal() : "")
                 .with("unacknowledged", gauges.unacknowledged())
                 .with("prefetch", gauges.prefetch())

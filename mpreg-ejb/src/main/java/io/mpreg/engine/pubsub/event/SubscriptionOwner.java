@@ -18,16 +18,10 @@ public record SubscriptionOwner(String client, String user, String address) {
     /** The owner of a group, or of a durable name without a listener. */
     public static final SubscriptionOwner NOBODY = new SubscriptionOwner("", "", "");
 
-    /** Prefix of the address in the name of a WebSocket caller. */
-    private static final String SOCKET = "ws ";
-
     public static SubscriptionOwner of(Caller caller, String client) {
         String application = caller.application();
         boolean remote = caller.origin() == Caller.Origin.REMOTE;
-        String address =
-                application.startsWith(SOCKET)
-                        ? application.substring(SOCKET.length())
-                        : application;
+        String address = Caller.addressIn(application).orElse(application);
         return new SubscriptionOwner(
                 client.isEmpty() && !remote ? application : client,
                 caller.principal(),

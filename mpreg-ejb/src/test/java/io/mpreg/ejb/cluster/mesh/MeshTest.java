@@ -69,7 +69,9 @@ class MeshTest {
                         new MeshContext(
                                 new PeerIdentity("c", new Member("a", 1), URL, 0),
                                 credentials,
-                                Duration.ofSeconds(5), false, offline,
+                                Duration.ofSeconds(5),
+                                false,
+                                offline,
                                 new Platform(time, time, Runnable::run, Thread::new),
                                 Runnable::run,
                                 new MeshCounters()),

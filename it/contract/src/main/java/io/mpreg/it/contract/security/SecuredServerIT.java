@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -75,7 +76,12 @@ public class SecuredServerIT {
     @Deployment(name = "mpreg", order = 1, testable = false)
     public static EnterpriseArchive mpreg() {
         return Artefacts.configured(
-                "mpreg.transport.secured=true\nmpreg.transport.origins=" + SHOP);
+                "mpreg.transport.secured=true\nmpreg.transport.origins="
+                        + SHOP
+                        + "\nmpreg.transport.tcp="
+                        + Node.tcpAddress()
+                        + "\nmpreg.transport.tcp-tls="
+                        + System.getProperty("mpreg.test.tls"));
     }
 
     @Deployment(name = "plain", order = 2, testable = false)
@@ -169,6 +175,39 @@ public class SecuredServerIT {
         }
     }
 
+    private static RemoteOptions byTicket() throws Exception {
+        return RemoteOptions.to(Node.secureWebSocket() + "?transport=tcp").tls(TestKeys.trusting());
+    }
+
+    @Test
+    void theContainerDecidesWhoComesInByTcp() throws Exception {
+        RemoteOptions direct = RemoteOptions.to("tls://" + Node.tcpAddress());
+        assertOnTcp(direct.tls(TestKeys.showing("ann")), "ann[mpreg-admin]");
+        assertOnTcp(byTicket().tls(TestKeys.showing("ann")), "ann[mpreg-admin]");
+        assertOnTcp(byTicket().basic("cleo", "cleo-secret"), "cleo[clerk]");
+        assertOnTcp(byTicket().credentials(() -> Users.bearer("tom", 600, "hr")), "tom[hr]");
+        assertRefused(byTicket().basic("ann", "wrong"), "the password is wrong");
+        assertRefused(direct.tls(TestKeys.trusting()), "show a trusted client certificate");
+        assertRefused(direct.tls(TestKeys.showing("mallory")), "belongs to no user");
+    }
+
+    private static void assertOnTcp(RemoteOptions options, String identity) throws Exception {
+        String name = "who" + UUID.randomUUID();
+        try (RemoteMpregClient client = MpregClients.connect(options.application(name));
+                Protocol admin = Users.session(Users.basic("ann"))) {
+            client.rpc()
+                    .register(
+                            FunctionSpec.named(name),
+                            call -> call.principal().orElse("") + call.roles());
+            assertThat(client.rpc().call(name).as(String.class)).isEqualTo(identity);
+            assertThat((List<?>) admin.ok("session.list", Map.of()).get("sessions"))
+                    .anySatisfy(
+                            session ->
+                                    assertThat(session.toString())
+                                            .contains(name, "client=tls 127.0.0.1:"));
+        }
+    }
+
     private static void assertRefused(RemoteOptions options, String cause) {
         try (RemoteMpregClient client = MpregClients.connect(options)) {
             assertThatThrownBy(client::node)
@@ -204,25 +243,31 @@ public class SecuredServerIT {
                                                 .getBytes(StandardCharsets.UTF_8)))
                         .text("ticket");
         try (RemoteMpregClient client = Users.client(() -> requireNonNull(token.get()));
+                RemoteMpregClient onTcp =
+                        MpregClients.connect(
+                                byTicket().credentials(() -> requireNonNull(token.get())));
                 Protocol direct = Users.session(brief);
                 Protocol page =
                         Protocol.connect(
                                 "mpreg.v1.json", "?ticket=" + ticket, Map.of("Origin", SHOP))) {
             client.rpc().register(FunctionSpec.named("own.roles"), call -> call.roles().toString());
+            assertThat(onTcp.rpc().call("own.roles").as(String.class)).isEqualTo("[]");
             token.set(Users.bearer("tom", 600, "renewed"));
             for (Protocol session : List.of(direct, page)) {
                 assertThat(session.closeCode()).isEqualTo(1008);
                 assertThat(session.closeReason()).contains("the token has expired");
             }
-            await().atMost(Duration.ofSeconds(30))
-                    .ignoreExceptions()
-                    .until(
-                            () ->
-                                    "[renewed]"
-                                            .equals(
-                                                    client.rpc()
-                                                            .call("own.roles")
-                                                            .as(String.class)));
+            for (RemoteMpregClient caller : List.of(client, onTcp)) {
+                await().atMost(Duration.ofSeconds(30))
+                        .ignoreExceptions()
+                        .until(
+                                () ->
+                                        "[renewed]"
+                                                .equals(
+                                                        caller.rpc()
+                                                                .call("own.roles")
+                                                                .as(String.class)));
+            }
         }
     }
 
