@@ -94,13 +94,14 @@ public final class EventRun implements RingEntry {
      * Adds an event, which readers see at once. The run must have room. See {@link Event} for the
      * other parameters.
      *
+     * @param topic null for all events of the run, or for none
      * @param millis the time in epoch milliseconds
      */
     @SuppressWarnings("ReferenceEquality") // an equal topic is merely stored again
     public void add(
             Object trackingId,
             Object correlationId,
-            TopicName topic,
+            @Nullable TopicName topic,
             long millis,
             long latencyNanos) {
         int at = size;

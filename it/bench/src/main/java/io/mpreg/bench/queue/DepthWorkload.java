@@ -3,6 +3,7 @@ package io.mpreg.bench.queue;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueStats;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
@@ -20,6 +21,7 @@ public final class DepthWorkload implements Workload {
     private static final String QUEUE = "deep";
     private static final int IN_FLIGHT = 512;
     private static final int WARM_UP = 3;
+    private static final double TARGET = 0.9;
 
     private final Path root;
     private final Series heap = new Series();
@@ -62,7 +64,9 @@ public final class DepthWorkload implements Workload {
         lines.result("replay_s", replay, settings);
         lines.result("empty_messages_per_s", empty, settings);
         lines.result("deep_messages_per_s", deep, settings);
-        lines.ratio("messages_per_s", "empty", deep, empty, 0.8, settings);
+        lines.result("messages_per_s", deep, settings);
+        lines.peer("empty", "messages_per_s", empty, settings);
+        lines.ratio("messages_per_s", "empty", deep, empty, TARGET, settings);
     }
 
     /*
@@ -126,7 +130,9 @@ public final class DepthWorkload implements Workload {
     }
 
     private static void check(QueueClient queues, long depth) {
-        long found = queues.info(QUEUE).orElseThrow().stats().depth();
+        // A closed consumer keeps the deliveries that its listener has not settled.
+        QueueStats stats = queues.info(QUEUE).orElseThrow().stats();
+        long found = stats.depth() + stats.inFlight();
         if (found != depth) {
             throw new IllegalStateException(
                     found + " messages are there where " + depth + " should");

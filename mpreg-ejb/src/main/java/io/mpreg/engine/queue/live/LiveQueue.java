@@ -86,7 +86,7 @@ public final class LiveQueue {
         this.owner = stored.owner();
         this.definition = stored;
         this.settings = stored.settings();
-        this.topics = new QueueTopics(name);
+        this.topics = new QueueTopics(name, shared.router);
         this.capacity =
                 new QueueCapacity(
                         shared.contentMemory, settings.maxDepth(), shared.settings.maxBytes());
@@ -234,7 +234,17 @@ public final class LiveQueue {
 
     /** Runs a step, and notifies {@code progress} when its store writes are durable. */
     public <T> T call(QueueStore.Progress progress, Function<QueueState, T> command) {
-        beginStep();
+        long millis = shared.millis();
+        return callAt(shared.platform.clock().nanos(), millis, progress, command);
+    }
+
+    /** Runs such a step with the caller's readings of the monotonic clock and the wall clock. */
+    <T> T callAt(
+            long nanos,
+            long millis,
+            QueueStore.Progress progress,
+            Function<QueueState, T> command) {
+        beginStep(nanos / QueueContext.NANOS_PER_MILLI, millis);
         try {
             return command.apply(state);
         } finally {
@@ -244,7 +254,10 @@ public final class LiveQueue {
 
     private void beginStep() {
         long millis = shared.millis();
-        long now = shared.now();
+        beginStep(shared.now(), millis);
+    }
+
+    private void beginStep(long now, long millis) {
         lock.lock();
         // The clock is read before the lock, so an earlier step may have had a later time.
         state.begin(Math.max(now, state.now()), millis);
@@ -278,9 +291,7 @@ public final class LiveQueue {
 
     /** Makes stored messages deliverable in one step, then confirms them to their senders. */
     void accept(List<PendingSend> sends) {
-        for (int i = 0; i < sends.size(); i++) {
-            shared.events.enqueued(topics, sends.get(i).message);
-        }
+        shared.events.enqueued(topics, sends);
         refusals.changed();
         beginStep();
         try {

@@ -9,6 +9,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.Event;
+import io.mpreg.engine.monitor.EventRun;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -41,6 +42,10 @@ public final class QueueEvents {
     static final long NO_SEQUENCE = -1;
 
     private static final long[] NO_SEQUENCES = {};
+
+    private static final String ENQUEUED = "queue.enqueued";
+
+    private static final int MAX_RUN = 64;
 
     private final QueueContext shared;
     private final Monitor monitor;
@@ -124,6 +129,60 @@ public final class QueueEvents {
         }
     }
 
+    /** Reports messages that were stored together. Similar neighbours are recorded as one run. */
+    void enqueued(QueueTopics topics, List<PendingSend> sends) {
+        int to;
+        for (int from = 0; from < sends.size(); from = to) {
+            to = endOfRun(sends, from);
+            boolean recorded =
+                    to - from > 1 && !topics.parking && recordRun(topics, sends.subList(from, to));
+            for (int i = from; i < to; i++) {
+                if (recorded) {
+                    publishEnqueued(topics, sends.get(i).message);
+                } else {
+                    enqueued(topics, sends.get(i).message);
+                }
+            }
+        }
+    }
+
+    private int endOfRun(List<PendingSend> sends, int from) {
+        int limit = Math.min(sends.size(), from + MAX_RUN);
+        int to = from + 1;
+        while (to < limit && fitOneRun(sends.get(from).message, sends.get(to).message)) {
+            to++;
+        }
+        return to;
+    }
+
+    private boolean fitOneRun(StoredMessage first, StoredMessage other) {
+        return isForwarded(first) == isForwarded(other)
+                && first.content().topic().isEmpty() == other.content().topic().isEmpty();
+    }
+
+    /** Returns false if the monitor takes no run, for example because it samples. */
+    private boolean recordRun(QueueTopics topics, List<PendingSend> sends) {
+        long place = monitor.reserve(MpregSystem.QUEUE, sends.size());
+        if (place < 0) {
+            return false;
+        }
+        long millis = shared.millis();
+        EventRun run =
+                new EventRun(
+                        ENQUEUED,
+                        MpregSystem.QUEUE,
+                        topics.details(isForwarded(sends.get(0).message)),
+                        sends.size());
+        for (PendingSend send : sends) {
+            Ulid id = send.message.head().id();
+            MessageContent content = send.message.content();
+            run.add(id, correlation(content, id), topic(content), millis, 0);
+        }
+        monitor.place(place, run, millis);
+        operations.add(sends.size());
+        return true;
+    }
+
     void enqueued(QueueTopics topics, StoredMessage message) {
         Ulid id = message.head().id();
         if (topics.parking) {
@@ -134,17 +193,18 @@ public final class QueueEvents {
                     message.content());
             return;
         }
+        record(ENQUEUED, id, message.content(), 0, true, topics.details(isForwarded(message)));
+        publishEnqueued(topics, message);
+    }
+
+    private boolean isForwarded(StoredMessage message) {
         String sender = message.origin().node();
-        boolean own = sender.isEmpty() || sender.equals(shared.node.node());
-        record(
-                "queue.enqueued",
-                id,
-                message.content(),
-                0,
-                true,
-                own ? topics.details : topics.forwardedDetails);
+        return !sender.isEmpty() && !sender.equals(shared.node.node());
+    }
+
+    private void publishEnqueued(QueueTopics topics, StoredMessage message) {
         trace(Spans.Step.SEND, topics, message.content(), 0, true);
-        publish(topics, topics.enqueued, id, message.content(), 0, Map.of());
+        publish(topics, topics.enqueued, message.head().id(), message.content(), 0, Map.of());
     }
 
     /**
@@ -164,9 +224,14 @@ public final class QueueEvents {
      * Reports an acknowledgement.
      *
      * @param now the monotonic time in nanoseconds
+     * @param millis the time in epoch milliseconds
      */
     void acknowledged(
-            QueueTopics topics, LocalDelivery delivery, MessageContent content, long now) {
+            QueueTopics topics,
+            LocalDelivery delivery,
+            MessageContent content,
+            long now,
+            long millis) {
         long latency = Math.max(1, now - delivery.handedAt());
         Map<String, String> details = delivery.consumer().details;
         if (monitor.watches(MpregSystem.QUEUE)) {
@@ -180,7 +245,7 @@ public final class QueueEvents {
                             latency,
                             true,
                             details),
-                    shared.millis());
+                    millis);
         }
         trace(Spans.Step.PROCESS, topics, content, latency, true);
         publish(topics, topics.completed, delivery, content, details);
@@ -280,7 +345,7 @@ public final class QueueEvents {
 
     private void publish(
             QueueTopics topics,
-            TopicName topic,
+            QueueTopics.Topic topic,
             LocalDelivery delivery,
             MessageContent content,
             Map<String, String> facts) {
@@ -289,12 +354,12 @@ public final class QueueEvents {
 
     private void publish(
             QueueTopics topics,
-            TopicName topic,
+            QueueTopics.Topic topic,
             Ulid id,
             MessageContent content,
             int attempt,
             Map<String, String> facts) {
-        if (!shared.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+        if (!topic.reachesAnyone()) {
             return;
         }
         Map<String, Object> body = new LinkedHashMap<>();
@@ -309,7 +374,7 @@ public final class QueueEvents {
         body.put("node", shared.node.node());
         facts.forEach(body::putIfAbsent);
         dispatch(
-                topic,
+                topic.name(),
                 body,
                 ControlView.headers(
                         correlation(content, id).toString(),

@@ -6,7 +6,6 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.rpc.CallDenial;
 import java.time.Duration;
@@ -34,13 +33,14 @@ public final class Settlements {
         prepare(delivery);
         PendingSettlement settling = new PendingSettlement();
         long now = shared.platform.clock().nanos();
-        boolean done = queue.call(settling, s -> s.acknowledge(delivery, now));
+        long millis = shared.millis();
+        boolean done = queue.callAt(now, millis, settling, s -> s.acknowledge(delivery, now));
         if (!done) {
             return CompletableFuture.completedFuture(false);
         }
         queue.rate().count();
         if (delivery.isLoaded()) {
-            shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
+            shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now, millis);
         }
         return settling.outcome;
     }
@@ -49,8 +49,7 @@ public final class Settlements {
      * The completion event includes the payload, which the store is about to remove.
      */
     private void prepare(LocalDelivery delivery) {
-        if (delivery.isBare()
-                && shared.router.reachesAnyone(queue.topics().completed, MessageKind.CONTROL)) {
+        if (delivery.isBare() && queue.topics().completed.reachesAnyone()) {
             delivery.reload();
         }
     }
@@ -69,7 +68,10 @@ public final class Settlements {
         }
         PendingSettlement settling = new PendingSettlement();
         long now = shared.platform.clock().nanos();
-        queue.call(
+        long millis = shared.millis();
+        queue.callAt(
+                now,
+                millis,
                 settling,
                 state -> {
                     for (int i = 0; i < deliveries.size(); i++) {
@@ -85,7 +87,8 @@ public final class Settlements {
             if (done.get(first + i)) {
                 queue.rate().count();
                 if (delivery.isLoaded()) {
-                    shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now);
+                    shared.events.acknowledged(
+                            queue.topics(), delivery, delivery.head(), now, millis);
                 }
             }
         }
