@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.queue.QueueMessage;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** The events that queues report to the control topics and the monitor. */
@@ -132,5 +135,40 @@ class QueueEventsTest {
         List<MonitorEvent> timeline = world.monitor.client().timelineOfCorrelation("c-2");
         assertThat(timeline.get(timeline.size() - 1).type()).isEqualTo("queue.dead_lettered");
         assertThat(timeline.get(timeline.size() - 1).success()).isFalse();
+    }
+
+    @Test
+    void eachMessageOfOneForceHasItsOwnEvent() {
+        listen("mpreg.queue.q.enqueued");
+        world.client.create(QueueSpec.named("q"));
+        IntFunction<Optional<String>> topic =
+                i -> i % 100 < 80 ? Optional.of("t." + i % 3) : Optional.empty();
+        world.engine
+                .get("q")
+                .shared()
+                .batches
+                .during(
+                        () -> {
+                            for (int i = 0; i < 201; i++) {
+                                QueueMessage message = QueueMessage.of("m").correlationId("c-" + i);
+                                world.client.sendAsync(
+                                        "q", topic.apply(i).map(message::topic).orElse(message));
+                            }
+                            assertThat(told).isEmpty();
+                        });
+        assertThat(told).hasSize(201);
+        for (int i = 0; i < 201; i++) {
+            assertThat(world.monitor.client().timelineOfCorrelation("c-" + i))
+                    .extracting(MonitorEvent::type, MonitorEvent::topic, MonitorEvent::details)
+                    .containsExactly(tuple("queue.enqueued", topic.apply(i), Map.of("queue", "q")));
+        }
+    }
+
+    @Test
+    void aListenerThatComesAfterTheFirstMessageIsTold() {
+        world.client.send("q", "m");
+        listen("mpreg.queue.#");
+        world.client.send("q", "m");
+        assertThat(topics()).containsExactly("mpreg.queue.q.enqueued");
     }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * One copy of a message. A message has a copy for each consumer group. A BROADCAST or QUORUM has an
  * <i>original</i> instead, which fans out into a copy for each consumer.
  *
- * <p>Every waiting message costs one of these objects, so keep it small. Guarded by the queue's
- * lock.
+ * <p>A waiting message costs one of these objects unless {@link DeliveryOrder} has packed it, so
+ * keep it small. Guarded by the queue's lock.
  */
 public sealed class Copy {
 
@@ -87,6 +87,9 @@ public sealed class Copy {
         DISCARD
     }
 
+    /** The number of array elements of a packed copy. */
+    static final int PACKED_LONGS = 6;
+
     private final long idHigh;
     private final long idLow;
     final long ref;
@@ -134,6 +137,42 @@ public sealed class Copy {
         this.order = original.order;
         this.group = original.group;
         this.siblings = original.siblings;
+    }
+
+    /** Restores a copy that {@link #pack} has written. */
+    Copy(long[] packed, int at, byte group) {
+        this.ref = packed[at];
+        this.idHigh = packed[at + 1];
+        this.idLow = packed[at + 2];
+        this.sentAt = packed[at + 3];
+        this.order = packed[at + 4];
+        this.size = (int) (packed[at + 5] >>> Integer.SIZE);
+        this.since = (int) packed[at + 5];
+        this.group = group;
+        this.terms = DeliveryTerms.PLAIN;
+        this.state = State.READY;
+    }
+
+    /**
+     * Returns whether {@link #pack} loses nothing, and no timer or ordering key refers to this
+     * object.
+     */
+    boolean isPackable() {
+        return cached == null
+                && terms.isPlain()
+                && siblings == null
+                && failed == 0
+                && state == State.READY;
+    }
+
+    /** Writes a packable copy, except for its group. */
+    void pack(long[] packed, int at) {
+        packed[at] = ref;
+        packed[at + 1] = idHigh;
+        packed[at + 2] = idLow;
+        packed[at + 3] = sentAt;
+        packed[at + 4] = order;
+        packed[at + 5] = ((long) size << Integer.SIZE) | Integer.toUnsignedLong(since);
     }
 
     public Ulid id() {

@@ -54,7 +54,12 @@ final class CopyRing {
 
     /** Visits the copies in order until the sink returns false. */
     boolean forEach(Predicate<Copy> sink) {
-        for (int i = 0; i < size; i++) {
+        return after(-1, sink);
+    }
+
+    /** Visits the copies after an order number until the sink returns false. */
+    boolean after(long order, Predicate<Copy> sink) {
+        for (int i = place(order); i < size; i++) {
             Copy copy = slots[index(i)];
             if (copy != null && !sink.test(copy)) {
                 return false;
@@ -63,21 +68,16 @@ final class CopyRing {
         return true;
     }
 
-    /** Visits the copies after an order number until the sink returns false. */
-    void after(long order, Predicate<Copy> sink) {
-        for (int i = place(order); i < size; i++) {
-            Copy copy = slots[index(i)];
-            if (copy != null && !sink.test(copy)) {
-                return;
-            }
-        }
+    /** Returns whether a copy with an order number would join at the tail. */
+    boolean isLast(long order) {
+        return size == 0 || orderAt(size - 1) <= order;
     }
 
     /*
      * Returns the insertion index for an order number.
      */
     private int place(long order) {
-        if (size == 0 || orderAt(size - 1) <= order) {
+        if (isLast(order)) {
             return size;
         }
         int low = 0;

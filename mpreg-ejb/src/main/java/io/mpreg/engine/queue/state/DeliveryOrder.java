@@ -1,7 +1,10 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.spi.BrowsePosition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -25,28 +28,136 @@ abstract sealed class DeliveryOrder {
     /** Visits the copies after a position until the sink returns false. */
     abstract void after(BrowsePosition place, Predicate<Copy> sink);
 
-    /** First in, first out. */
+    /**
+     * First in, first out. The first copies lie in a ring, and the rest of a deep queue in blocks.
+     */
     private static final class ByOrder extends DeliveryOrder {
+
+        private static final int RING_COPIES = 1024;
+
         private final CopyRing ring = new CopyRing();
+        private final ArrayDeque<Block> blocks = new ArrayDeque<>(0);
 
         @Override
         void insert(Copy copy) {
+            if (belongsInLastBlock(copy)) {
+                if (blocks.isEmpty() || blocks.getLast().isFull()) {
+                    blocks.addLast(new Block(copy));
+                }
+                blocks.getLast().add(copy);
+                return;
+            }
+            while (!blocks.isEmpty() && blocks.getFirst().firstOrder <= copy.order) {
+                moveBlockToRing();
+            }
             ring.insert(copy);
+        }
+
+        private boolean belongsInLastBlock(Copy copy) {
+            return blocks.isEmpty()
+                    ? ring.size() >= RING_COPIES && ring.isLast(copy.order)
+                    : blocks.getLast().lastOrder <= copy.order;
+        }
+
+        private void moveBlockToRing() {
+            // Not visit(): a dead block in the old generation would keep its young copies alive.
+            blocks.removeFirst().unpack().forEach(ring::insert);
         }
 
         @Override
         @Nullable Copy poll() {
+            if (ring.size() == 0 && !blocks.isEmpty()) {
+                moveBlockToRing();
+            }
             return ring.poll();
         }
 
         @Override
         boolean forEach(Predicate<Copy> sink) {
-            return ring.forEach(sink);
+            return after(-1, sink);
         }
 
         @Override
         void after(BrowsePosition place, Predicate<Copy> sink) {
-            ring.after(place.order(), sink);
+            after(place.order(), sink);
+        }
+
+        private boolean after(long order, Predicate<Copy> sink) {
+            if (!ring.after(order, sink)) {
+                return false;
+            }
+            for (Block block : blocks) {
+                if (block.lastOrder > order) {
+                    for (Copy copy : block.visit()) {
+                        if (copy.order > order && !sink.test(copy)) {
+                            return false;
+                        }
+                    }
+                }
+            }
+            return true;
+        }
+    }
+
+    /**
+     * Consecutive copies of one group. A full block of packable copies becomes one array of
+     * numbers. The copies of a deep queue outlive several collections, and the collector would
+     * otherwise move and mark each of them.
+     */
+    private static final class Block {
+
+        private static final int COPIES = 256;
+
+        private final long firstOrder;
+        private final byte group;
+        private long lastOrder;
+        private List<Copy> copies = new ArrayList<>(COPIES);
+        private long @Nullable [] packed;
+
+        /** True once a caller may hold the objects, which must then keep their identity. */
+        private boolean visited;
+
+        Block(Copy first) {
+            this.firstOrder = first.order;
+            this.group = first.group;
+        }
+
+        boolean isFull() {
+            return packed != null || copies.size() == COPIES;
+        }
+
+        void add(Copy copy) {
+            copies.add(copy);
+            lastOrder = copy.order;
+            if (copies.size() == COPIES && !visited && copies.stream().allMatch(Copy::isPackable)) {
+                long[] numbers = new long[COPIES * Copy.PACKED_LONGS];
+                for (int i = 0; i < COPIES; i++) {
+                    copies.get(i).pack(numbers, i * Copy.PACKED_LONGS);
+                }
+                packed = numbers;
+                copies = List.of();
+            }
+        }
+
+        /** Returns the copies, which stay unpacked from now on. */
+        List<Copy> visit() {
+            copies = unpack();
+            packed = null;
+            visited = true;
+            return copies;
+        }
+
+        /** Returns the copies without changing the block. */
+        List<Copy> unpack() {
+            long[] numbers = packed;
+            if (numbers == null) {
+                return copies;
+            }
+            List<Copy> unpacked = new ArrayList<>(COPIES);
+            for (int at = 0; at < numbers.length; at += Copy.PACKED_LONGS) {
+                unpacked.add(new Copy(numbers, at, group));
+            }
+            return unpacked;
         }
     }
 
