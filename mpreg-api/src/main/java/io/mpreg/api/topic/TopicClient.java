@@ -1,9 +1,12 @@
 package io.mpreg.api.topic;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +39,9 @@ public interface TopicClient {
 
     /** Publishes a value and returns when the node has handed it to all matching receivers. */
     default PublishReceipt publish(String topic, @Nullable Object payload) {
-        return publish(Publication.on(topic).payload(payload));
+        return publish(
+                new Publication(
+                        topic, payload, Headers.NONE, Optional.empty(), Guarantee.FIRE_AND_FORGET));
     }
 
     /** Publishes a message and returns when the node has handed it to all matching receivers. */

@@ -73,6 +73,9 @@ public final class TopicChanges {
 
     /** Returns whether a result computed after the mark is still valid. */
     public boolean holds(Mark mark, TopicName topic) {
+        if (last.get() == mark.last) {
+            return true;
+        }
         long sum = sum(mark.places);
         return sum == mark.sum || holds(mark, topic, sum);
     }

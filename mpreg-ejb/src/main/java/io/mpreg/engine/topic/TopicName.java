@@ -16,6 +16,8 @@ public final class TopicName implements Comparable<TopicName> {
     public static final String CONTROL_PREFIX = "mpreg.";
 
     private final String value;
+    private final int hash;
+    private final boolean control;
     private final long[] keys;
     private final long @Nullable [] seconds;
 
@@ -30,6 +32,8 @@ public final class TopicName implements Comparable<TopicName> {
         this.keys = new long[TopicGrammar.checkTopic(value)];
         SegmentKeys.of(value, keys);
         this.seconds = seconds();
+        this.hash = value.hashCode();
+        this.control = value.startsWith(CONTROL_PREFIX);
     }
 
     private long @Nullable [] seconds() {
@@ -67,7 +71,7 @@ public final class TopicName implements Comparable<TopicName> {
 
     /** Returns whether this topic belongs to the control plane. */
     public boolean isControl() {
-        return value.startsWith(CONTROL_PREFIX);
+        return control;
     }
 
     /** Returns the number of segments. */
@@ -111,7 +115,7 @@ public final class TopicName implements Comparable<TopicName> {
 
     @Override
     public int hashCode() {
-        return value.hashCode();
+        return hash;
     }
 
     @Override

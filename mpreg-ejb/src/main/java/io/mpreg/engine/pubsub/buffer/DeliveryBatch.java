@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeliveryBatch implements MessageBatch {
 
-    private static final int MAX_MESSAGES = 256;
+    public static final int MAX_MESSAGES = 256;
 
     private static final int INITIAL_CAPACITY = 16;
 
@@ -53,6 +53,14 @@ public final class DeliveryBatch implements MessageBatch {
         while (count < room && buffer.size() > 0 && replay.size() == 0 && max > 0) {
             max -= put(buffer.poll());
         }
+    }
+
+    /** Takes live messages without reading them. */
+    void fill(UnifiedMessage[] live, int size, boolean withDeadlines) {
+        begin();
+        messages = Arrays.copyOf(live, size);
+        count = size;
+        timed = withDeadlines;
     }
 
     private int put(@Nullable UnifiedMessage message) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The messages that wait for one subscriber: replayed ones first, then live ones. {@link
  * SlowConsumerRule} decides which are dropped when there is no room.
  *
- * <p><b>Threads.</b> Guarded by the subscriber's lock.
+ * <p><b>Threads.</b> Guarded by the subscriber's lock, except for {@link #addToRun}.
  */
 public final class PendingMessages {
 
@@ -48,6 +48,12 @@ public final class PendingMessages {
     private @Nullable MessageRing replay;
     private @Nullable SubscriberBuffer buffer;
 
+    /**
+     * The messages after those of the buffer. They move there before the buffer is changed or
+     * weighed.
+     */
+    private volatile @Nullable IncomingRun run;
+
     public PendingMessages(
             PubSubSettings settings,
             BufferMemory bufferMemory,
@@ -64,7 +70,7 @@ public final class PendingMessages {
     }
 
     public boolean isEmpty() {
-        return live() == 0 && replayed() == 0;
+        return run == null && buffered() == 0 && replayed() == 0;
     }
 
     public boolean coalesces() {
@@ -77,6 +83,16 @@ public final class PendingMessages {
     }
 
     int live() {
+        return buffered() + inRun();
+    }
+
+    /** Returns the number of messages in the open run. Without a lock, it is an estimate. */
+    public int inRun() {
+        IncomingRun open = run;
+        return open == null ? 0 : open.size();
+    }
+
+    private int buffered() {
         return buffer == null ? 0 : buffer.size();
     }
 
@@ -87,7 +103,13 @@ public final class PendingMessages {
         return replay;
     }
 
+    /** Returns all live messages. */
     SubscriberBuffer buffer() {
+        closeRun();
+        return bufferBeforeRun();
+    }
+
+    private SubscriberBuffer bufferBeforeRun() {
         if (buffer == null) {
             buffer = SubscriberBuffer.of(coalesceBy, bufferMemory);
         }
@@ -105,6 +127,7 @@ public final class PendingMessages {
      * @param away whether the limits of a durable name without a listener apply
      */
     public boolean hasRoom(UnifiedMessage message, boolean away) {
+        closeRun();
         if (away) {
             int all = size();
             return all == 0
@@ -120,12 +143,48 @@ public final class PendingMessages {
 
     /** Returns the approximate heap size of the messages. */
     public long bytes() {
+        closeRun();
         return (replay == null ? 0 : replay.bytes()) + (buffer == null ? 0 : buffer.bytes());
     }
 
     /** Includes spilled payloads. */
     private long wholeBytes() {
         return bytes() + (persistence == null ? 0 : persistence.spilledBytes());
+    }
+
+    /**
+     * Adds a message as the first of a run; returns false if it must be stored or coalesced, or
+     * does not fit.
+     */
+    public boolean openRun(UnifiedMessage message) {
+        if (persistence != null || coalesces()) {
+            return false;
+        }
+        SubscriberBuffer older = buffer();
+        run =
+                IncomingRun.open(
+                        message,
+                        settings.buffer() - older.size(),
+                        settings.bufferBytes() - older.bytes());
+        return run != null;
+    }
+
+    /**
+     * Adds a message to the open run; returns false if that is impossible. Needs only the sequencer
+     * lock.
+     */
+    public boolean addToRun(UnifiedMessage message) {
+        IncomingRun open = run;
+        return open != null && open.add(message);
+    }
+
+    /** Moves the open run to the buffer, so that the next publisher takes the subscriber's lock. */
+    public void closeRun() {
+        IncomingRun open = run;
+        if (open != null) {
+            run = null;
+            open.moveTo(bufferBeforeRun());
+        }
     }
 
     /** Adds a message; returns the message that it replaced, or null. */
@@ -298,7 +357,15 @@ public final class PendingMessages {
     }
 
     public void fill(DeliveryBatch batch, long max) {
-        batch.fill(replay(), buffer(), max);
+        IncomingRun open = run;
+        if (open == null || buffered() + replayed() > 0) {
+            batch.fill(replay(), bufferBeforeRun(), max);
+        } else if (max < DeliveryBatch.MAX_MESSAGES) {
+            batch.fill(replay(), buffer(), max);
+        } else {
+            run = null;
+            open.moveTo(batch);
+        }
     }
 
     /**
@@ -358,8 +425,9 @@ public final class PendingMessages {
         }
     }
 
-    /** Discards empty buffers to save memory. */
+    /** Books all messages, and discards empty buffers to save memory. */
     public void trim() {
+        closeRun();
         if (live() == 0) {
             buffer = null;
         }

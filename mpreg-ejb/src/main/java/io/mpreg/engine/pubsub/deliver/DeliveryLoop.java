@@ -49,7 +49,16 @@ final class DeliveryLoop implements CooperativeTask {
     private static final int WAIT_SPINS = 1_000;
 
     /** Spins that let messages accumulate: a few microseconds. */
-    private static final int GATHER_SPINS = 200;
+    private static final int GATHER_SPINS = 250;
+
+    /** Maximum number of such pauses before a batch. */
+    private static final int GATHER_PAUSES = 10;
+
+    /** A batch of this size is long enough. */
+    private static final int LONG_BATCH = 192;
+
+    /** Messages that a pause must bring for another one to pay. */
+    private static final int MIN_GROWTH = 4;
 
     private static final Duration RETRY = Duration.ofMillis(250);
 
@@ -74,12 +83,19 @@ final class DeliveryLoop implements CooperativeTask {
     private boolean paused;
     private boolean scheduled;
     private boolean drained;
+
+    /** Whether a thread is delivering a stream of messages. */
+    private boolean busy;
+
     private @Nullable Thread runner;
 
     /** Created for the first message that bypasses the buffer. */
     private @Nullable BufferBypass bypass;
 
     private @Nullable Runnable starter;
+
+    /** Whether the last step ended in the middle of a stream; confined to the steps. */
+    private boolean yielded;
 
     // For delivery on the thread that starts the loop. Created lazily, because many subscriptions
     // are idle.
@@ -139,6 +155,14 @@ final class DeliveryLoop implements CooperativeTask {
     void leave(boolean forAnother) {
         listener = null;
         changing = forAnother;
+        pending.closeRun();
+    }
+
+    /** Ends the subscription, and wakes blocked publishers. */
+    void end() {
+        ended = true;
+        pending.closeRun();
+        lock.wake();
     }
 
     /** Returns whether there is no listener and no replacement is about to attach. */
@@ -211,6 +235,11 @@ final class DeliveryLoop implements CooperativeTask {
         return true;
     }
 
+    /** Opens a run with a message if the loop is busy. There are thus no more runs than threads. */
+    boolean openRun(UnifiedMessage message) {
+        return busy && listener != null && pending.openRun(message);
+    }
+
     // ---- called without the lock
 
     /** Returns the bypass if the calling thread has opened it, or else null. */
@@ -237,8 +266,9 @@ final class DeliveryLoop implements CooperativeTask {
      *
      * @return the listener; null if there is nothing to deliver
      */
-    private @Nullable ListenerAdapter take(DeliveryBatch batch, int max) {
+    private @Nullable ListenerAdapter take(DeliveryBatch batch, boolean inStream) {
         synchronized (lock) {
+            busy = inStream;
             BufferBypass open = bypass();
             if (open != null) {
                 spend(batch.count());
@@ -249,7 +279,7 @@ final class DeliveryLoop implements CooperativeTask {
                 return null;
             }
             runner = Thread.currentThread();
-            pending.fill(batch, Math.min(credit, max));
+            pending.fill(batch, credit);
             spend(batch.count());
             if (lock.hasWaiters() && pending.isHalfEmpty()) {
                 // Wake blocked publishers once for much room, not for every free slot.
@@ -288,6 +318,7 @@ final class DeliveryLoop implements CooperativeTask {
     /** Returns whether more can be delivered, and ends the run otherwise. */
     private boolean hasMoreOrStops() {
         synchronized (lock) {
+            busy = false;
             scheduled = isDeliverable();
             pending.trim();
             return scheduled;
@@ -354,7 +385,7 @@ final class DeliveryLoop implements CooperativeTask {
     /* Returns whether there is more to do. */
     private boolean deliverInline() {
         DeliveryBatch batch = inlineBatch();
-        ListenerAdapter to = take(batch, ROUND_MESSAGES);
+        ListenerAdapter to = take(batch, false);
         if (to != null) {
             deliver(to, batch, inlineRecorder());
             finish(batch, to);
@@ -411,16 +442,22 @@ final class DeliveryLoop implements CooperativeTask {
         DeliveryBatch batch = new DeliveryBatch();
         DeliveryRecorder deliveries = new DeliveryRecorder(shared.events);
         long end = 0;
+        boolean resumed = yielded;
+        yielded = false;
         for (int round = 0; round < MAX_ROUNDS; round++) {
             int left = ROUND_MESSAGES;
             while (left > 0) {
-                ListenerAdapter to = take(batch, left);
+                boolean inStream = resumed || round > 0 || ROUND_MESSAGES - left >= BUSY_MESSAGES;
+                ListenerAdapter to = take(batch, inStream);
                 if (to != null) {
                     deliver(to, batch, deliveries);
-                    left -= batch.count();
+                    int count = batch.count();
+                    left -= count;
                     finish(batch, to);
-                } else if ((round == 0 && ROUND_MESSAGES - left < BUSY_MESSAGES)
-                        || !spinForMore()) {
+                    if (inStream && count > 1 && count < DeliveryBatch.MAX_MESSAGES) {
+                        gather();
+                    }
+                } else if (!inStream || !spinForMore()) {
                     if (!hasMoreOrStops()) {
                         return false;
                     }
@@ -432,6 +469,7 @@ final class DeliveryLoop implements CooperativeTask {
                 break;
             }
         }
+        yielded = true;
         return hasMoreOrStops();
     }
 
@@ -451,9 +489,17 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     /* Taking each message singly would make publishers and this loop contend for the lock. */
-    private static void gather() {
-        for (int spin = 0; spin < GATHER_SPINS; spin++) {
-            Thread.onSpinWait();
+    private void gather() {
+        int size = pending.inRun();
+        for (int pause = 0; pause < GATHER_PAUSES && size < LONG_BATCH; pause++) {
+            for (int spin = 0; spin < GATHER_SPINS; spin++) {
+                Thread.onSpinWait();
+            }
+            int before = size;
+            size = pending.inRun();
+            if (size - before < MIN_GROWTH) {
+                return;
+            }
         }
     }
 

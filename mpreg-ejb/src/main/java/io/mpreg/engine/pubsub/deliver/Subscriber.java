@@ -183,7 +183,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      * @param insist whether the slow-consumer policy applies if the buffer is full
      */
     OfferResult offer(UnifiedMessage message, boolean insist) {
-        if (loop.addToBypass(message)) {
+        if ((shared.sequencer.isHeld() && pending.addToRun(message)) || loop.addToBypass(message)) {
             return OfferResult.TAKEN;
         }
         boolean start = false;
@@ -201,6 +201,8 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                 return OfferResult.TAKEN;
             } else if (loop.openBypass(message)) {
                 start = true;
+            } else if (loop.openRun(message)) {
+                start = loop.schedule();
             } else if (pending.hasRoom(message, away)) {
                 report = coalesced(pending.add(message));
             } else if (!insist) {
@@ -512,8 +514,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             if (loop.listener != from) {
                 return false;
             }
-            loop.ended = true;
-            lock.wake();
+            loop.end();
             return true;
         }
     }
@@ -525,8 +526,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      */
     List<UnifiedMessage> end() {
         synchronized (lock) {
-            loop.ended = true;
-            lock.wake();
+            loop.end();
             awaitQuiet();
             return loop.drain();
         }

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.monitor.EventRun;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Clock;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,11 @@ public final class DeliveryRecorder {
 
     private final ExchangeEvents events;
     private final boolean watched;
+
+    // Copies, because the fields of the exchange may share a cache line with a publisher's counter.
+    private final Clock clock;
+    private boolean byPattern;
+
     private @Nullable EventRun run;
     private int length = 1;
     private int left;
@@ -38,6 +44,7 @@ public final class DeliveryRecorder {
 
     public DeliveryRecorder(ExchangeEvents events) {
         this.events = events;
+        this.clock = events.clock;
         this.watched = events.monitor.watches(MpregSystem.PUBSUB);
     }
 
@@ -47,12 +54,15 @@ public final class DeliveryRecorder {
      */
     public void begin(int messages) {
         coming = messages;
+        byPattern = events.countsPatterns();
         first = true;
     }
 
     /** Records the delivery of one message. */
     public void add(UnifiedMessage message, boolean replayed, Map<String, String> details) {
-        events.countByPattern(message);
+        if (byPattern) {
+            events.countByPattern(message);
+        }
         if (!watched) {
             if (++unwatched == MAX_RUN) {
                 count();
@@ -83,7 +93,7 @@ public final class DeliveryRecorder {
         events.countByPattern(batch);
         int count = batch.count();
         unwatched += watched ? 0 : count;
-        now = watched ? events.clock.millis() : now;
+        now = watched ? clock.millis() : now;
         int next;
         for (int from = 0; watched && from < count; from = next) {
             next = Math.min(count, from + MAX_RUN);
@@ -110,14 +120,14 @@ public final class DeliveryRecorder {
     }
 
     private boolean isSlow() {
-        now = events.clock.millis();
+        now = clock.millis();
         return now - since > RUN_MILLIS;
     }
 
     /* Size a run by the number of messages that the listener probably handles in RUN_MILLIS. */
     private void next(Map<String, String> details) {
         count();
-        now = events.clock.millis();
+        now = clock.millis();
         // Idle time before the first message says nothing about the listener's speed.
         if (!first || length == 1) {
             length = now - since > RUN_MILLIS ? 1 : Math.min(MAX_RUN, 2 * length);

@@ -142,6 +142,10 @@ public final class ExchangeEvents {
         }
     }
 
+    boolean countsPatterns() {
+        return patterns.length > 0;
+    }
+
     void countByPattern(UnifiedMessage delivery) {
         for (PatternCounts counts : patterns) {
             counts.delivered(delivery.topic());

@@ -186,13 +186,19 @@ public final class Publisher {
         } finally {
             shared.sequencer.unlock();
         }
-        blocked.forEach(BlockedOffers.Offer::complete);
+        complete(blocked);
         if (pause != null && pauses != null) {
             pauses.add(pause);
         } else if (pause != null && blocking) {
             awaitOthers(pause);
         }
         return new PublishReceipt(message.id(), headers.correlationId(), matched);
+    }
+
+    private static void complete(List<BlockedOffers.Offer> blocked) {
+        for (int i = 0; i < blocked.size(); i++) {
+            blocked.get(i).complete();
+        }
     }
 
     private Headers headers(ClientContext context, Publication publication) {
@@ -284,7 +290,7 @@ public final class Publisher {
         } finally {
             shared.sequencer.unlock();
         }
-        blocked.forEach(BlockedOffers.Offer::complete);
+        complete(blocked);
         return matched;
     }
 
