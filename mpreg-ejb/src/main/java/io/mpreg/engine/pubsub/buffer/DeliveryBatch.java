@@ -35,13 +35,16 @@ public final class DeliveryBatch implements MessageBatch {
     private boolean stored;
     private int delivered;
 
+/** The size of the last batch. */
+private int expected;
+
     /** Takes up to {@code wanted} pending messages, replayed ones first. */
     void fill(MessageRing replay, SubscriberBuffer buffer, long wanted) {
         int waiting = replay.size() + buffer.size();
         int room = (int) Math.min(wanted, Math.min(waiting, MAX_MESSAGES));
         if (room > messages.length) {
             messages =
-                    new UnifiedMessage[room <= INITIAL_CAPACITY ? INITIAL_CAPACITY : MAX_MESSAGES];
+                    new UnifiedMessage[room];
         }
         begin();
         // Limit the bytes, because a batch is not booked on the memory budget.
@@ -121,8 +124,7 @@ public final class DeliveryBatch implements MessageBatch {
             messages =
                     Arrays.copyOf(
                             messages,
-                            count < INITIAL_CAPACITY
-                                    ? INITIAL_CAPACITY
+                            count < INITIAL_CAPACITY ? Math.max(INITIAL_CAPACITY, expected)
                                     : Math.min(MAX_MESSAGES, 4 * count));
         }
         messages[count++] = message;
@@ -178,7 +180,7 @@ public final class DeliveryBatch implements MessageBatch {
     }
 
     public void clear() {
-        Arrays.fill(messages, 0, count, null);
-        begin();
+        // A new array is cheaper to store into than an old one, and an idle subscriber needs none.
+        messages = NONE; expected = count; begin();
     }
 }

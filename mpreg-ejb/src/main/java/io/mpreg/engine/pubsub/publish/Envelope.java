@@ -1,0 +1,27 @@
+package io.mpreg.engine.pubsub.publish;
+
+import io.mpreg.api.Headers;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.api.topic.Publication;
+
+/**
+ * A publication that has passed the gate. Later publications of its burst that differ only in their
+ * payload need no other check than that of their size.
+ *
+ * @param topic the validated topic
+ * @param headers the headers with those of the publisher's thread
+ */
+record Envelope(ClientContext context, Publication publication, TopicName topic, Headers headers) {
+
+    /** Returns whether the checks of this publication hold for another one, which has no id yet. */
+    @SuppressWarnings("ReferenceEquality") // the decoder repeats objects, and a miss is harmless
+    boolean covers(ClientContext by, Publication next) {
+        return by == context
+                && next.topic() == publication.topic()
+                && next.headers() == publication.headers()
+                && next.messageId().isEmpty()
+                && next.timeToLive().isEmpty()
+                && next.requiredAcks() == 1;
+    }
+}
