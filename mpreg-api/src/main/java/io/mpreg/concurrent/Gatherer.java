@@ -44,7 +44,8 @@ public final class Gatherer<C> {
         try {
             action.run();
         } finally {
-            current.remove();
+            // Removing the entry would cost the next action a new weak reference.
+current.set(null);
             finished.accept(mine);
         }
     }

@@ -1,5 +1,9 @@
 package io.mpreg.wire.bin;
 
+import java.lang.invoke.VarHandle;
+import java.lang.invoke.MethodHandles;
+import java.nio.ByteOrder;
+
 import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
@@ -20,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BinaryReader {
 
-    private final byte[] in;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+private final byte[] in;
     private final int last;
     private final @Nullable StringCache texts;
     private final LastReadPush push = new LastReadPush();
@@ -131,8 +137,26 @@ public final class BinaryReader {
     }
 
     public long number() {
-        long value = 0;
-        for (int shift = 0; shift < 63; shift += 7) {
+        if (end - at >= Long.BYTES) {
+            long word = (long) LONGS.get(in, at);
+            long lastBytes = ~word & 0x8080808080808080L;
+            if (lastBytes != 0) {
+                at += Long.numberOfTrailingZeros(lastBytes) / Byte.SIZE + 1;
+                return joined(word & (lastBytes ^ (lastBytes - 1)));
+            }
+        }
+        return numberByBytes();
+    }
+
+    /* Joins the low seven bits of each byte. */
+    private static long joined(long word) {
+        long pairs = (word & 0x007F007F007F007FL) | (word & 0x7F007F007F007F00L) >>> 1;
+        long quads = (pairs & 0x00003FFF00003FFFL) | (pairs & 0x3FFF00003FFF0000L) >>> 2;
+        return (quads & 0x0FFFFFFFL) | (quads & 0x0FFFFFFF00000000L) >>> 4;
+    }
+
+    private long numberByBytes() {
+        long value = 0; for (int shift = 0; shift < 63; shift += 7) {
             int octet = octet();
             value |= (long) (octet & 0x7F) << shift;
             if (octet < 0x80) {

@@ -27,7 +27,7 @@ public final class BinaryWriter {
     private int at;
     private int body;
     private final JsonWriter json = new JsonWriter();
-    private final LastWrittenPush lastPush = new LastWrittenPush();
+    private @Nullable LastWrittenPush lastPush;
     private @Nullable Publication lastPublication;
     private boolean refers;
     private boolean loneSurrogate;
@@ -65,7 +65,7 @@ public final class BinaryWriter {
 
     /** Returns the message that the next one may refer to; null if it may refer to none. */
     @Nullable LastWrittenPush lastPush() {
-        return refers ? lastPush : null;
+        if (refers && lastPush == null) { lastPush = new LastWrittenPush(); } return refers ? lastPush : null;
     }
 
     /** Returns the publication that the next one may refer to; null if there is none. */
@@ -95,7 +95,7 @@ public final class BinaryWriter {
      * The next message must not refer to an earlier one.
      */
     private void clearReferences() {
-        lastPush.clear();
+        lastPush = null;
         lastPublication = null;
     }
 
@@ -159,12 +159,7 @@ public final class BinaryWriter {
     /** Writes a non-negative number of variable length. */
     public BinaryWriter number(long value) {
         ensure(10);
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            out[at++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        out[at++] = (byte) rest;
+        byte[] to = out; int next = at; long rest = value; while ((rest & ~0x7FL) != 0) { to[next++] = (byte) (rest | 0x80); rest >>>= 7; } to[next] = (byte) rest; at = next + 1;
         return this;
     }
 

@@ -14,10 +14,7 @@ final class LastWrittenPush {
     private List<String> subscriptions = List.of();
     private @Nullable PushedMessage message;
 
-    void clear() {
-        message = null;
-        subscriptions = List.of();
-    }
+    
 
     void set(List<String> to, PushedMessage last) {
         subscriptions = to;

@@ -85,7 +85,7 @@ public final class PublishForm {
         }
         content(out, headed ? headers : Headers.NONE, payload == null ? Payload.NULL : payload);
         out.end();
-        out.published(publication);
+        if (!like) { out.published(publication); }
     }
 
     /** Returns whether the sender of the current request accepts one reply for several requests. */
@@ -190,18 +190,35 @@ public final class PublishForm {
         void take(long id, PublishReceipt receipt);
     }
 
+    /**
+     * One reply to several requests.
+     *
+     * @param id the id of the first request
+     * @param first the id of the first message
+     */
+    public record ReceiptRun(long id, int count, Ulid first, int matched) {
+
+        /** Returns the receipt of the request {@code id + index}. */
+        public PublishReceipt receipt(int index) {
+            return new PublishReceipt(new Ulid(first.high(), first.low() + index), Optional.empty(), matched);
+        }
+    }
+
     /** Reads one reply to several requests. */
-    public static void receipts(BinaryReader in, Receipts each) {
+    public static ReceiptRun receipts(BinaryReader in) {
         long id = in.number();
         long count = in.number();
         if (count > MAX_IN_RUN) {
             throw new BinaryException("a reply to " + count + " requests");
         }
-        Ulid first = in.ulid();
-        int matched = (int) Math.min(Integer.MAX_VALUE, in.number());
-        for (long i = 0; i < count; i++) {
-            Ulid message = i == 0 ? first : new Ulid(first.high(), first.low() + i);
-            each.take(id + i, new PublishReceipt(message, Optional.empty(), matched));
+        return new ReceiptRun(id, (int) count, in.ulid(), (int) Math.min(Integer.MAX_VALUE, in.number()));
+    }
+
+    /** Reads one reply to several requests, and passes on each receipt. */
+    public static void receipts(BinaryReader in, Receipts each) {
+        ReceiptRun run = receipts(in);
+        for (int i = 0; i < run.count(); i++) {
+            each.take(run.id() + i, run.receipt(i));
         }
     }
 
@@ -327,7 +344,7 @@ public final class PublishForm {
 
     private static Payload payload(BinaryReader in, int flags) {
         return (flags & HAS_TYPE) != 0
-                ? new Payload(in.text(), in.rest())
+                ? new Payload(in.name(), in.rest())
                 : Payload.json(in.rest());
     }
 }

@@ -21,11 +21,11 @@ final class PlainText {
      */
     static int skip(byte[] utf8, int from, int to) {
         int at = from;
-        while (at + Long.BYTES <= to) {
-            if (isSpecial((long) LONGS.get(utf8, at))) {
-                return at;
+        for (; at <= to - Long.BYTES; at += Long.BYTES) {
+            long found = special((long) LONGS.get(utf8, at));
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
-            at += Long.BYTES;
         }
         return at;
     }
@@ -47,42 +47,29 @@ final class PlainText {
         return false;
     }
 
-    /** Returns whether there is no quote, backslash, control character or question mark. */
-    static boolean isAll(byte[] utf8) {
-        int at = 0;
-        for (; at + Long.BYTES <= utf8.length; at += Long.BYTES) {
-            long word = (long) LONGS.get(utf8, at);
-            long mark = word ^ '?' * ONES;
-            if ((special(word) | (mark - ONES & ~mark & HIGH_BITS)) != 0) {
+    /** Returns whether ASCII text has no quote, backslash, control character or question mark. */
+    static boolean isAll(byte[] ascii) {
+        // A subtraction sets a top bit only at such a character, or behind one.
+        long found = 0;
+        int words = ascii.length / Long.BYTES;
+        for (int i = 0; i < words; i++) {
+            long word = (long) LONGS.get(ascii, i * Long.BYTES);
+            found |= word - ' ' * ONES | (word ^ '"' * ONES) - ONES | (word ^ '\\' * ONES) - ONES | (word ^ '?' * ONES) - ONES;
+        }
+        for (int at = words * Long.BYTES; at < ascii.length; at++) {
+            byte next = ascii[at];
+            if (next < ' ' || next == '"' || next == '\\' || next == '?') {
                 return false;
             }
         }
-        for (; at < utf8.length; at++) {
-            byte next = utf8[at];
-            if ((next >= 0 && next < ' ') || next == '"' || next == '\\' || next == '?') {
-                return false;
-            }
-        }
-        return true;
+        return (found & HIGH_BITS) == 0;
     }
 
-    private static boolean isSpecial(long word) {
+    /* Sets the top bit of the first special byte, and perhaps of later bytes. */
+private static long special(long word) {
         long quote = word ^ '"' * ONES;
         long slash = word ^ '\\' * ONES;
-        return ((word | word - ' ' * ONES | quote - ONES | slash - ONES) & HIGH_BITS) != 0;
+        return (word | word - ' ' * ONES | quote - ONES | slash - ONES) & HIGH_BITS;
     }
 
-    /*
-     * Sets the top bits of quotes, backslashes and control characters; later bytes may be false positives.
-     */
-    private static long special(long word) {
-        long quote = word ^ '"' * ONES;
-        long slash = word ^ '\\' * ONES;
-        // Fast path: in plain ASCII none of the subtractions borrows.
-        if (((word | word - ' ' * ONES | quote - ONES | slash - ONES) & HIGH_BITS) == 0) {
-            return 0;
-        }
-        return ((word - ' ' * ONES & ~word) | (quote - ONES & ~quote) | (slash - ONES & ~slash))
-                & HIGH_BITS;
     }
-}
