@@ -1,5 +1,7 @@
 package io.mpreg.api.topic;
 
+import io.mpreg.api.MpregRequestException;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
@@ -49,6 +51,20 @@ public interface TopicClient {
 
     /** Publishes without waiting. */
     CompletionStage<PublishReceipt> publishAsync(Publication publication);
+
+    /**
+     * Publishes without a receipt, which is the fastest way over a connection. It keeps its place among the thread's other publications, so a later {@link #publish} returns only after the node has handled this one.
+     *
+     * <p>The call waits like {@link #publish}, and throws like it, while there is no connection or the node is thousands of messages behind. Otherwise a refusal by the node, or the loss of the connection, is only logged. In the node's JVM it is the same as {@link #publish}.
+     *
+     * @throws MpregRequestException if the guarantee is not {@link Guarantee#FIRE_AND_FORGET}
+     */
+    default void publishUnconfirmed(Publication publication) {
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            throw MpregRequestException.field("guarantee", publication.guarantee() + " needs a confirmation; use publish or publishAsync");
+        }
+        publish(publication);
+    }
 
     /** Subscribes to one pattern with default options. */
     default <T> Subscription subscribe(String pattern, Class<T> type, MessageListener<T> listener) {

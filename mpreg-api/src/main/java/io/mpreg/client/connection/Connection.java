@@ -82,7 +82,7 @@ public final class Connection implements AutoCloseable {
     }
 
     public int openRequests() {
-        return pending.all().size();
+        Attempt attempt = usable; return pending.all().size() + (attempt == null ? 0 : attempt.unconfirmed.open());
     }
 
     public NodeInfo node() {
@@ -150,6 +150,24 @@ public final class Connection implements AutoCloseable {
                 request,
                 timeout,
                 new Reply.Mapped<>(this, reply -> made.apply(Reply.fields(reply))));
+    }
+
+    /** Like {@link #ask(Request, Function)}, but maps the value of a binary reply, or the fields of a JSON reply. */
+    public <T> CompletionStage<T> askDecoded(Request request, Function<Object, T> made) {
+        return begun(request, settings.timeout(), new Reply.Mapped<>(this, made));
+    }
+
+    /**
+     * Sends a request whose reply nobody waits for.
+     *
+     * @return false if there is no link, or too many such requests are unanswered
+     */
+    public boolean sendUnconfirmed(Request request, int bytes) {
+        Attempt attempt = usable;
+        Link way = attempt == null ? null : attempt.link;
+        if (attempt == null || way == null || !attempt.takesAtOnce(request)) { return false; }
+        request.limitTo(attempt.terms);
+        return attempt.unconfirmed.send(request, bytes, way);
     }
 
     private <T> CompletionStage<T> begun(Request request, Duration timeout, Reply.Mapped<T> reply) {
@@ -349,8 +367,8 @@ public final class Connection implements AutoCloseable {
         private volatile boolean caughtUp;
 
         private final LeaderFollower leader = new LeaderFollower(threads);
-        private final FrameDispatcher dispatcher =
-                new FrameDispatcher(pending, pushes, leader, connector.target(), () -> !over);
+        private final UnconfirmedRequests unconfirmed = new UnconfirmedRequests(connector.target()); private final FrameDispatcher dispatcher =
+                new FrameDispatcher(pending, unconfirmed, pushes, leader, connector.target(), () -> !over);
         private final Heartbeat heartbeat =
                 new Heartbeat(
                         threads,
@@ -436,7 +454,7 @@ public final class Connection implements AutoCloseable {
             threads.after(
                     DRAIN_POLL,
                     () -> {
-                        if (pending.all().stream()
+                        if ((!over && unconfirmed.open() > 0) || pending.all().stream()
                                 .anyMatch(
                                         entry ->
                                                 entry.isCarriedBy(this)
@@ -560,8 +578,7 @@ public final class Connection implements AutoCloseable {
                                             + reason));
                 }
             }
-            if (wasOpen) {
-                LOG.log(
+            if (wasOpen) { unconfirmed.linkLost(); LOG.log(
                         System.Logger.Level.INFO,
                         "connection {0} to {1} is lost: {2}",
                         number,

@@ -38,7 +38,7 @@ final class FrameDispatcher {
     private static final long MAX_ASSEMBLED_BYTES = 96L << 20;
 
     private final PendingRequests pending;
-    private final PushHandler pushes;
+    private final UnconfirmedRequests unconfirmed; private final PushHandler pushes;
     private final LeaderFollower leader;
     private final InlineEligibility eligibility = new InlineEligibility();
     private final String target;
@@ -49,10 +49,7 @@ final class FrameDispatcher {
     /** Replies of the current frame that a callback thread has to complete. */
     private @Nullable ReplyBatch replies;
 
-    private final PublishForm.Receipts receipt = this::published;
-
-    /** Number of receipts in the current run that matched a pending request. */
-    private int taken;
+    
 
     /**
      * Creates the dispatcher of a link.
@@ -60,12 +57,12 @@ final class FrameDispatcher {
      * @param isOpen false once pushes are to be ignored
      */
     FrameDispatcher(
-            PendingRequests pending,
+            PendingRequests pending, UnconfirmedRequests unconfirmed,
             PushHandler pushes,
             LeaderFollower leader,
             String target,
             BooleanSupplier isOpen) {
-        this.pending = pending;
+        this.pending = pending; this.unconfirmed = unconfirmed;
         this.pushes = pushes;
         this.leader = leader;
         this.target = target;
@@ -101,7 +98,7 @@ final class FrameDispatcher {
             one(Json.message(utf8));
         } catch (JsonException e) {
             PendingRequests.Entry entry =
-                    BatchSplitter.text(utf8, "id").map(pending::take).orElse(null);
+                    BatchSplitter.text(utf8, "id").map(id -> take(number(id))).orElse(null);
             if (entry == null) {
                 logUnhandled(e);
             } else {
@@ -197,7 +194,7 @@ final class FrameDispatcher {
     }
 
     private void replied(BinaryReader in, int type) {
-        PendingRequests.Entry entry = pending.take(in.number());
+        PendingRequests.Entry entry = take(in.number());
         Object reply;
         try {
             reply = BinaryReplies.read(type, in);
@@ -210,20 +207,30 @@ final class FrameDispatcher {
     }
 
     private void published(BinaryReader in) {
-        taken = 0;
-        try {
-            PublishForm.receipts(in, receipt);
-        } finally {
-            pending.countTaken(taken);
+        PublishForm.ReceiptRun run = PublishForm.receipts(in);
+        if (UnconfirmedRequests.owns(run.id())) {
+            unconfirmed.ended(run.count());
+            return;
+        }
+        var entries = pending.take(run.id(), run.count());
+        for (int i = 0; i < entries.length; i++) {
+            PendingRequests.Entry entry = entries[i];
+            if (entry != null) { collect(entry.arrived(run.receipt(i))); }
         }
     }
 
-    private void published(long id, PublishReceipt of) {
-        PendingRequests.Entry entry = pending.takeUncounted(id);
-        if (entry != null) {
-            taken++;
-            collect(entry.arrived(of));
+    /* Ends a request, and returns its entry if it has one. */
+    private PendingRequests.@Nullable Entry take(long id) {
+        if (UnconfirmedRequests.owns(id)) {
+            unconfirmed.ended(1);
+            return null;
         }
+        return pending.take(id);
+    }
+
+    /* Returns 0, which no request has, for an id that is not the client's. */
+    private static long number(String id) {
+        try { return Long.parseLong(id, Character.MAX_RADIX); } catch (NumberFormatException e) { return 0; }
     }
 
     private void collect(@Nullable Reply waiting) {
@@ -279,10 +286,7 @@ final class FrameDispatcher {
         try {
             Fields frame = Fields.of(tree);
             if (frame.has("id")) {
-                PendingRequests.Entry entry = pending.take(frame.text("id"));
-                if (entry != null) {
-                    collect(entry.answered(frame));
-                }
+                long id = number(frame.text("id")); PendingRequests.Entry entry = take(id); if (entry != null) { collect(entry.answered(frame)); } else if (UnconfirmedRequests.owns(id) && frame.text("op").equals("error")) { unconfirmed.refused(ClientFailures.of(frame)); }
             } else if (isOpen.getAsBoolean()) {
                 pushes.push(frame.text("op"), frame);
             }

@@ -43,27 +43,31 @@ final class IdRing<T> {
 
     /** Removes and returns a value; null if it is absent. */
     @Nullable T take(long id) {
-        T value = takeUncounted(id);
-        if (value != null) {
-            countTaken(1);
-        }
+        T value = remove(id, inRing(id));
+        if (value != null) { counts.incrementAndGet(TAKEN); }
         return value;
     }
 
-    /** Removes a value without updating the size. Call {@link #countTaken} after the batch. */
-    @Nullable T takeUncounted(long id) {
+    /** Removes the values with consecutive ids into an array, which gets null for an absent one. */
+    void take(long first, @Nullable T[] values) {
+        // Another thread wrote the values. Without an atomic instruction between them, their cache misses overlap.
+        for (int i = 0; i < values.length; i++) { values[i] = inRing(first + i); }
+        int taken = 0;
+        for (int i = 0; i < values.length; i++) {
+            values[i] = remove(first + i, values[i]);
+            taken += values[i] == null ? 0 : 1;
+        }
+        counts.addAndGet(TAKEN, taken);
+    }
+
+    private @Nullable T inRing(long id) {
         T value = ring.get(slot(id));
-        if (value == null || number.applyAsLong(value) != id) {
-            value = overflow.remove(id);
-        } else if (!ring.compareAndSet(slot(id), value, null)) {
-            value = null;
-        }
-        return value;
+        return value != null && number.applyAsLong(value) == id ? value : null;
     }
 
-    /** Subtracts a batch of removed values from the size. */
-    void countTaken(int many) {
-        counts.addAndGet(TAKEN, many);
+    private @Nullable T remove(long id, @Nullable T inRing) {
+        if (inRing == null) { return overflow.remove(id); }
+        return ring.compareAndSet(slot(id), inRing, null) ? inRing : null;
     }
 
     private static int slot(long id) {

@@ -53,7 +53,7 @@ final class PendingRequests {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** Up to this many requests in flight, each is written at once without batching. */
-    private static final int FEW = 4;
+    static final int FEW = 4;
 
     private final int limit;
     private final ClientThreads threads;
@@ -103,26 +103,16 @@ final class PendingRequests {
         return entry;
     }
 
-    @Nullable Entry take(String id) {
-        try {
-            return take(Long.parseLong(id, Character.MAX_RADIX));
-        } catch (NumberFormatException e) {
-            return null;
-        }
-    }
-
+    
     @Nullable Entry take(long id) {
         return entries.take(id);
     }
 
-    /** Removes a request without updating the size. Call {@link #countTaken} after the batch. */
-    @Nullable Entry takeUncounted(long id) {
-        return entries.takeUncounted(id);
-    }
-
-    /** Subtracts a batch of removed requests from the size. */
-    void countTaken(int many) {
-        entries.countTaken(many);
+    /** Removes the requests with consecutive ids; the result has null for an absent one. */
+    @Nullable Entry[] take(long first, int count) {
+        @Nullable Entry[] taken = new Entry[count];
+        entries.take(first, taken);
+        return taken;
     }
 
     /** Returns all pending requests, oldest first. */

@@ -1,5 +1,7 @@
 package io.mpreg.client.topic;
 
+import io.mpreg.api.Guarantee;
+
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
@@ -51,7 +53,15 @@ public final class RemoteTopics implements TopicClient {
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
-        return connection.ask(request(publication), RemoteTopics::receipt);
+        return connection.askDecoded(request(publication), reply -> reply instanceof PublishReceipt binary ? binary : receipt((Fields) reply)); }
+
+    @Override
+    public void publishUnconfirmed(Publication publication) {
+        Payload payload = codec.encode(publication.payload());
+        Publication encoded = publication.payload(payload);
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET || !connection.sendUnconfirmed(Request.publish(encoded), payload.weight())) {
+            TopicClient.super.publishUnconfirmed(encoded);
+        }
     }
 
     private Request request(Publication publication) {

@@ -86,10 +86,10 @@ class PendingRequestsTest {
         }
         assertThat(fill()).isEqualTo(900);
         for (PendingRequests.Entry entry : entries) {
-            assertThat(pending.takeUncounted(entry.order())).isSameAs(entry);
-            assertThat(pending.takeUncounted(entry.order())).isNull();
+            assertThat(pending.take(entry.order(), 1)).containsExactly(entry);
+            assertThat(pending.take(entry.order(), 1)).containsOnlyNulls();
         }
-        pending.countTaken(100);
+        
         assertThat(fill()).isEqualTo(100);
     }
 

@@ -44,7 +44,11 @@ public final class InjectedTopics implements TopicClient {
     }
 
     @Override
-    public <T> Subscription subscribe(
+    public void publishUnconfirmed(Publication publication) {
+        if (joining.joins(publication.transactions())) { TopicClient.super.publishUnconfirmed(publication); } else { topics().publishUnconfirmed(publication); }
+    }
+
+    @Override public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
         return new SubscriptionHandle(node, node.register(tracked(spec, type, listener)));
     }
