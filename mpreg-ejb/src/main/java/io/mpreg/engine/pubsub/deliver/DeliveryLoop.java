@@ -45,20 +45,8 @@ final class DeliveryLoop implements CooperativeTask {
     /** Messages in a step after which it pays to spin for more. */
     private static final int BUSY_MESSAGES = 64;
 
-    /** Spins while waiting for a message: tens of microseconds, less than waking a thread takes. */
-    private static final int WAIT_SPINS = 1_000;
-
-    /** Spins that let messages accumulate: a few microseconds. */
-    private static final int GATHER_SPINS = 250;
-
-    /** Maximum number of such pauses before a batch. */
-    private static final int GATHER_PAUSES = 10;
-
-    /** A batch of this size is long enough. */
-    private static final int LONG_BATCH = 192;
-
-    /** Messages that a pause must bring for another one to pay. */
-    private static final int MIN_GROWTH = 4;
+    /** A subscription whose steps follow each other within this time gets messages in quick succession. */
+    private static final long FREQUENT_NANOS = 200_000;
 
     private static final Duration RETRY = Duration.ofMillis(250);
 
@@ -96,6 +84,9 @@ final class DeliveryLoop implements CooperativeTask {
 
     /** Whether the last step ended in the middle of a stream; confined to the steps. */
     private boolean yielded;
+
+/** The start of the last step; confined to the steps. */
+private long lastStep;
 
     // For delivery on the thread that starts the loop. Created lazily, because many subscriptions
     // are idle.
@@ -441,35 +432,36 @@ final class DeliveryLoop implements CooperativeTask {
     public boolean step() {
         DeliveryBatch batch = new DeliveryBatch();
         DeliveryRecorder deliveries = new DeliveryRecorder(shared.events);
-        long end = 0;
-        boolean resumed = yielded;
+        long begun = shared.platform.clock().nanos();
+        boolean frequent = begun - lastStep < FREQUENT_NANOS;
+        boolean inStream = yielded;
+        lastStep = begun;
         yielded = false;
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            int left = ROUND_MESSAGES;
-            while (left > 0) {
-                boolean inStream = resumed || round > 0 || ROUND_MESSAGES - left >= BUSY_MESSAGES;
+            for (int delivered = 0; delivered < ROUND_MESSAGES; ) {
+                inStream |= round > 0 || delivered >= BUSY_MESSAGES;
                 ListenerAdapter to = take(batch, inStream);
                 if (to != null) {
                     deliver(to, batch, deliveries);
                     int count = batch.count();
-                    left -= count;
+                    // Giving way has not paid if it brought a single message.
+frequent &= delivered == 0 || count > 1; delivered += count;
                     finish(batch, to);
-                    if (inStream && count > 1 && count < DeliveryBatch.MAX_MESSAGES) {
-                        gather();
-                    }
-                } else if (!inStream || !spinForMore()) {
-                    if (!hasMoreOrStops()) {
-                        return false;
-                    }
+                    if (inStream && count > 1 && count < DeliveryBatch.MAX_MESSAGES) { Pacing.gather(pending); }
+                } else if (!awaitMore(inStream, frequent)) {
+                    return false;
                 }
             }
-            long now = shared.platform.clock().nanos();
-            end = round == 0 ? now + STEP_NANOS : end;
-            if (now - end >= 0) {
-                break;
-            }
+            if (shared.platform.clock().nanos() - begun >= STEP_NANOS) { break; }
         }
         yielded = true;
+        return hasMoreOrStops();
+    }
+
+    /* Returns whether more can be delivered after a short wait, and ends the run otherwise. */
+    private boolean awaitMore(boolean inStream, boolean frequent) {
+        if (inStream && spinForMore()) { return true; }
+        if (inStream || frequent) { Pacing.giveWay(); }
         return hasMoreOrStops();
     }
 
@@ -478,29 +470,9 @@ final class DeliveryLoop implements CooperativeTask {
         synchronized (lock) {
             spinning = !isDeliverable();
         }
-        for (int spin = 0; spin < WAIT_SPINS; spin++) {
-            if (!spinning) {
-                gather();
-                return true;
-            }
-            Thread.onSpinWait();
-        }
-        return false;
-    }
-
-    /* Taking each message singly would make publishers and this loop contend for the lock. */
-    private void gather() {
-        int size = pending.inRun();
-        for (int pause = 0; pause < GATHER_PAUSES && size < LONG_BATCH; pause++) {
-            for (int spin = 0; spin < GATHER_SPINS; spin++) {
-                Thread.onSpinWait();
-            }
-            int before = size;
-            size = pending.inRun();
-            if (size - before < MIN_GROWTH) {
-                return;
-            }
-        }
+        boolean more = Pacing.await(() -> !spinning);
+        if (more) { Pacing.gather(pending); }
+        return more;
     }
 
     private void deliver(ListenerAdapter to, DeliveryBatch batch, DeliveryRecorder deliveries) {
