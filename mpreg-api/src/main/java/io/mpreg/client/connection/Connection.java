@@ -1,5 +1,7 @@
 package io.mpreg.client.connection;
 
+import io.mpreg.concurrent.AdaptivePoll;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
@@ -37,13 +39,13 @@ public final class Connection implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
     private static final String LOST = "the connection is lost";
-    private static final Duration DRAIN_POLL = Duration.ofMillis(20);
+    private static final Duration DRAIN_POLL = Duration.ofMillis(20); private static final Duration REPLY_POLL = Duration.ofNanos(120_000);
 
     private final Connector connector;
     private final ClientSettings settings;
     private final ClientThreads threads;
     private final PendingRequests pending;
-    private final Backoff backoff;
+    private final Backoff backoff; private final AdaptivePoll replyPoll;
     private final RestorableSet registrations = new RestorableSet();
     private final StateObservers observers;
     private final Object lock = new Object();
@@ -68,7 +70,7 @@ public final class Connection implements AutoCloseable {
         this.threads = threads;
         this.observers = new StateObservers(threads.callbacks());
         this.pending = new PendingRequests(settings.openRequests(), threads);
-        this.backoff = new Backoff(settings.firstRetry(), settings.longestRetry());
+        this.replyPoll = new AdaptivePoll(threads::nanos, REPLY_POLL); this.backoff = new Backoff(settings.firstRetry(), settings.longestRetry());
     }
 
     /** Starts connecting. */
@@ -227,11 +229,10 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /** Signals that the calling thread is about to wait for a reply. */
-    void beforeBlocking() {
+    /** Signals that the calling thread is about to wait for a reply, and polls briefly if that is the only one due. */ void beforeBlocking(BooleanSupplier arrived) {
         Attempt attempt = usable;
         if (attempt != null) {
-            attempt.leader.beforeBlocking();
+            attempt.leader.beforeBlocking(); if (pending.size() == 1) { replyPoll.until(arrived); }
         }
     }
 

@@ -115,6 +115,8 @@ final class PendingRequests {
         return taken;
     }
 
+    int size() { return entries.size(); }
+
     /** Returns all pending requests, oldest first. */
     List<Entry> all() {
         List<Entry> all = entries.all();

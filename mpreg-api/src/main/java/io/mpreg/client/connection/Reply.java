@@ -1,5 +1,8 @@
 package io.mpreg.client.connection;
 
+import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.request.BinaryReplies;
@@ -43,21 +46,21 @@ interface Reply {
     /** A future of the reply's fields, completed on the reader thread. */
     final class Raw extends CompletableFuture<Fields> implements Reply {
 
-        private final Runnable blocks;
+        private final Consumer<BooleanSupplier> blocks;
 
         /**
          * Creates the future.
          *
-         * @param blocks called before a thread waits
+         * @param blocks called before a thread waits, with the condition that it waits for
          */
-        Raw(Runnable blocks) {
+        Raw(Consumer<BooleanSupplier> blocks) {
             this.blocks = blocks;
         }
 
         @Override
         public Fields get() throws InterruptedException, ExecutionException {
             if (!isDone()) {
-                blocks.run();
+                blocks.accept(this::isDone);
             }
             return super.get();
         }
@@ -239,9 +242,7 @@ interface Reply {
                 // A fork-join pool has to know that its thread blocks.
                 return true;
             }
-            connection.beforeBlocking();
-            if (KNOWN.compareAndSet(this, null, here)) {
-                if (!isDone()) {
+            boolean first = KNOWN.compareAndSet(this, null, here); connection.beforeBlocking(() -> known != here); if (first) { if (known == here && !isDone()) {
                     LockSupport.parkNanos(this, nanos);
                 }
                 if (KNOWN.compareAndSet(this, here, null)) {

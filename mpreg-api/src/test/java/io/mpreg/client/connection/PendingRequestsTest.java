@@ -108,13 +108,13 @@ class PendingRequestsTest {
     @Test
     void theLimitsOfTheClientItselfComeWithAdviceToo() {
         PendingRequests limited = new PendingRequests(1, new ManualThreads());
-        limited.add(Request.op("ping"), Duration.ofSeconds(30), new Reply.Raw(() -> {}), null);
+        limited.add(Request.op("ping"), Duration.ofSeconds(30), new Reply.Raw(arrived -> {}), null);
         assertThatThrownBy(
                         () ->
                                 limited.add(
                                         Request.op("ping"),
                                         Duration.ofSeconds(30),
-                                        new Reply.Raw(() -> {}),
+                                        new Reply.Raw(arrived -> {}),
                                         null))
                 .isInstanceOfSatisfying(
                         MpregLimitException.class,
