@@ -3,6 +3,9 @@ package io.mpreg.bench;
 /** The time under load that a subject gets before it is measured. */
 public final class WarmUp {
 
+    /** The parts of a warm-up that several variants share. */
+    public static final int TURNS = 24;
+
     private WarmUp() {}
 
     /**

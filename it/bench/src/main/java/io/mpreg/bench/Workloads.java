@@ -48,11 +48,11 @@ public final class Workloads {
                     WorkloadSpec.of("pubsub", SocketWorkload::pubsub)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats jnats redis artemis rabbitmq")
-                            .takes("rounds seconds warm-up bytes window streams"),
+                            .takes("rounds seconds warm-up bytes window streams ways"),
                     WorkloadSpec.of("fanout", SocketWorkload::fanout)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats jnats redis artemis rabbitmq")
-                            .takes("rounds seconds warm-up bytes window streams"),
+                            .takes("rounds seconds warm-up bytes window streams ways"),
                     WorkloadSpec.of("pubsub-invm", InVmWorkload::new)
                             .beside("submission-publisher vertx")
                             .takes("rounds messages bytes"),
@@ -83,7 +83,7 @@ public final class Workloads {
                     WorkloadSpec.of("rpc", CallWorkload::new)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats vertx rabbitmq")
-                            .takes("rounds seconds warm-up bytes callers calls streams"),
+                            .takes("rounds seconds warm-up bytes callers calls streams ways"),
                     WorkloadSpec.of("rpc-topic", TriggerWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds seconds callers"),

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/** A carrier through an MPREG node, with the Java client over WebSocket. */
+/** A carrier through an MPREG node, with the Java client. */
 final class MpregCarrier implements Carrier {
 
     private static final long PAUSE_NS = 20_000;
@@ -21,6 +21,7 @@ final class MpregCarrier implements Carrier {
     private final List<RemoteMpregClient> clients = new ArrayList<>();
     private final RemoteMpregClient publisher;
     private final Publication publication;
+    private final boolean confirmed;
 
     /**
      * Connects, with {@code each} subscriptions on each connection to the node {@code to}, for
@@ -30,6 +31,7 @@ final class MpregCarrier implements Carrier {
             String from,
             String to,
             String root,
+            boolean confirmed,
             int bytes,
             int connections,
             int each,
@@ -46,6 +48,7 @@ final class MpregCarrier implements Carrier {
                                 message -> tally.received(receiver));
             }
         }
+        this.confirmed = confirmed;
         publisher = connect(from, "publisher");
         // A text in JSON has two quotes around it.
         publication =
@@ -62,6 +65,10 @@ final class MpregCarrier implements Carrier {
 
     @Override
     public void publish() {
+        if (!confirmed) {
+            publisher.topics().publishUnconfirmed(publication);
+            return;
+        }
         // An immediate refusal means that the send buffer is full and has to drain.
         while (send().isCompletedExceptionally()) {
             LockSupport.parkNanos(PAUSE_NS);

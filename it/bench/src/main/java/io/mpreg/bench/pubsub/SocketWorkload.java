@@ -3,6 +3,7 @@ package io.mpreg.bench.pubsub;
 import static java.util.Objects.requireNonNull;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.Variant;
 import io.mpreg.bench.WarmUp;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
@@ -61,17 +62,25 @@ public final class SocketWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
         int bytes = options.number("bytes", 128);
+        List<Variant> ways =
+                Variant.chosen(
+                        options,
+                        connections == 1
+                                ? List.of(Variant.values())
+                                : List.of(Variant.WEBSOCKET, Variant.TCP));
         lines.progress("starting " + product.label());
         String streams = options.settings().getOrDefault("streams", "true");
         RunningNode node = start(product, streams);
         try (TopicSubjects lineup = new TopicSubjects(options, lines, bytes, connections, each)) {
-            lineup.mpreg(node.spec().webSocket());
+            for (Variant way : ways) {
+                lineup.mpreg(way, node.spec());
+            }
             lineup.nats();
             lineup.redis();
             lineup.artemis(root);
             lineup.rabbitMq(root, servers.fresh("rabbitmq"));
-            rounds(options, lines, lineup.contenders());
-            print(options, lines, product, bytes, lineup.contenders());
+            rounds(options, lines, ways.size(), lineup.contenders());
+            print(options, lines, product, bytes, ways, lineup.contenders());
         } finally {
             servers.stop(node);
         }
@@ -87,17 +96,21 @@ public final class SocketWorkload implements Workload {
                         Servers.freePort(PORT),
                         folder,
                         folder.resolve("data"),
-                        Map.of("mpreg.transport.streams", streams),
+                        Variant.configuration(streams),
                         Set.of(Application.MPREG)));
     }
 
-    private static void rounds(Options options, Lines lines, List<TopicSubject> contenders)
+    private static void rounds(Options options, Lines lines, int own, List<TopicSubject> contenders)
             throws Exception {
         boolean quick = options.quick();
         int rounds = options.number("rounds", quick ? 3 : 5);
         double seconds = options.seconds("seconds", quick ? 0.5 : 5);
         lines.progress("warming up");
-        for (TopicSubject contender : contenders) {
+        // The variants share their code, so they share one warm-up, by turns.
+        for (int turn = 0; turn < WarmUp.TURNS; turn++) {
+            contenders.get(turn % own).flow().run(WarmUp.seconds(options, "mpreg") / WarmUp.TURNS);
+        }
+        for (TopicSubject contender : contenders.subList(own, contenders.size())) {
             contender.flow().run(WarmUp.seconds(options, contender.name()));
         }
         for (int round = 1; round <= rounds; round++) {
@@ -116,6 +129,7 @@ public final class SocketWorkload implements Workload {
             Lines lines,
             Product product,
             int bytes,
+            List<Variant> ways,
             List<TopicSubject> contenders) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("on", product.label());
@@ -124,9 +138,24 @@ public final class SocketWorkload implements Workload {
         settings.put("subscribers", connections * each);
         settings.put("connections", connections);
         settings.put("window", options.number("window", 2048));
-        TopicSubject mpreg = contenders.get(0);
+        for (int i = 0; i < ways.size(); i++) {
+            print(
+                    lines,
+                    ways.get(i).metric(metric),
+                    settings,
+                    contenders.get(i),
+                    contenders.subList(ways.size(), contenders.size()));
+        }
+    }
+
+    private void print(
+            Lines lines,
+            String metric,
+            Map<String, Object> settings,
+            TopicSubject mpreg,
+            List<TopicSubject> peers) {
         lines.result(metric, mpreg.rates(), settings);
-        for (TopicSubject peer : contenders.subList(1, contenders.size())) {
+        for (TopicSubject peer : peers) {
             Map<String, Object> all = new LinkedHashMap<>(settings);
             all.remove("on");
             all.putAll(peer.settings());

@@ -1,6 +1,7 @@
 package io.mpreg.bench.pubsub;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.Variant;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerProcess;
@@ -8,6 +9,7 @@ import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.peer.RedisServer;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Servers;
 import io.nats.client.Nats;
 import java.io.IOException;
@@ -50,8 +52,21 @@ final class TopicSubjects implements AutoCloseable {
         return List.copyOf(contenders);
     }
 
-    void mpreg(String url) throws Exception {
-        mpreg("mpreg", url, url, "bench");
+    void mpreg(Variant way, NodeSpec node) throws Exception {
+        String url = way.url(node);
+        add(
+                way.toString(),
+                Map.of(),
+                tally ->
+                        new MpregCarrier(
+                                url,
+                                url,
+                                "bench" + way.ordinal(),
+                                way.isConfirmed(),
+                                bytes,
+                                connections,
+                                each,
+                                tally));
     }
 
     /** Adds MPREG with the publisher on one node and the subscribers on that or another. */
@@ -59,7 +74,7 @@ final class TopicSubjects implements AutoCloseable {
         add(
                 name,
                 Map.of(),
-                tally -> new MpregCarrier(from, to, root, bytes, connections, each, tally));
+                tally -> new MpregCarrier(from, to, root, true, bytes, connections, each, tally));
     }
 
     /** Adds NATS twice: with a minimal client and with its official Java client. */

@@ -2,11 +2,13 @@ package io.mpreg.bench.rpc;
 
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.bench.Options;
+import io.mpreg.bench.Variant;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerProcess;
 import io.mpreg.bench.peer.RabbitServer;
 import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -46,8 +48,8 @@ final class CallSubjects implements AutoCloseable {
         return List.copyOf(subjects);
     }
 
-    void mpreg(String url) {
-        mpreg("mpreg", FUNCTION, url, url);
+    void mpreg(Variant way, NodeSpec node) {
+        mpreg(way.toString(), FUNCTION + way.ordinal(), way.url(node), way.url(node));
     }
 
     void mpreg(String name, String function, String callerUrl, String providerUrl) {
